@@ -3,7 +3,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { PackageName } from './packages.ts';
 
 /** `mute` never answers. It stands in for a protocol that the lab cannot serve. */
-export type ServerName = 'http' | 'http2' | 'mute' | 'redis' | 'postgres' | 'mongodb' | 'mysql' | 'etcd';
+export type ServerName = 'http' | 'http2' | 'websocket' | 'mute' | 'redis' | 'postgres' | 'mongodb' | 'mysql' | 'etcd';
 
 export type TrialName =
   | 'silent'

@@ -1,8 +1,8 @@
 /** The stand-in for an HTTP or gRPC peer. It answers each request with the id that it finds there. */
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import http from 'node:http';
 import http2 from 'node:http2';
-import type { Writable } from 'node:stream';
+import type { Duplex, Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { portOf } from '../servers/listen.ts';
@@ -18,9 +18,19 @@ export function newId(): string {
   return ID_PREFIX + randomBytes(32).toString('hex');
 }
 
+/** Completes the WebSocket handshake of RFC 6455, and then sends nothing. */
+function acceptUpgrade({ headers }: http.IncomingMessage, socket: Duplex): void {
+  const accept = createHash('sha1')
+    .update(`${headers['sec-websocket-key'] ?? ''}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`)
+    .digest('base64');
+  socket.on('error', () => socket.destroy());
+  socket.write(`HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Accept: ${accept}\r\n\r\n`);
+}
+
 /** Returns its port. A path with `flow/` gets a body that keeps arriving for three timeouts. */
 export async function startOrigin({ server, reply }: Form, timeoutMs: number): Promise<number> {
   if (server === 'mute') return (await silent()).port;
+  if (server === 'websocket') return portOf(http.createServer().on('upgrade', acceptUpgrade));
   type Request = http.IncomingMessage | http2.Http2ServerRequest;
   type Response = Writable & { setHeader(name: string, value: string): unknown; addTrailers(trailers: Record<string, string>): void };
 

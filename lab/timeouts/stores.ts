@@ -33,7 +33,7 @@ const roomyPostgres: DaemonKind = {
 
 /** Returns the server's port, or undefined for a stand-in, which runs beside its form. */
 export async function startStore(server: ServerName): Promise<number | undefined> {
-  if (server === 'http' || server === 'http2' || server === 'mute') return undefined;
+  if (server === 'http' || server === 'http2' || server === 'websocket' || server === 'mute') return undefined;
   const kinds: Partial<Record<ServerName, DaemonKind>> = { postgres: roomyPostgres, mongodb: mongodReplica };
   const port = await startUntilExit(kinds[server] ?? server);
   if (server === 'postgres') await queryPostgres(port, `${TABLE}; ${PRICE}`);

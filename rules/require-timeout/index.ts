@@ -108,7 +108,8 @@ function judgeClientCall(
 }
 
 function judgeDeadline(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
-  const { deadline, location } = site;
+  const { deadline, handshake, location } = site;
+  if (handshake !== undefined) return handshake.kind === 'none' ? judgeHandshake(site, options) : unknown(location, handshake);
   switch (deadline.kind) {
     case 'unknown':
       return unknown(location, deadline);
@@ -119,6 +120,17 @@ function judgeDeadline(site: DeadlineSite, options: Options): SiteVerdict<Messag
     default:
       return judgeLimit(site, deadline, options);
   }
+}
+
+/** It has no edit, since the option alone can end the process or leave a caller waiting. */
+function judgeHandshake(site: DeadlineSite, options: Options): SiteVerdict<MessageId> {
+  const { remedy, ineffectiveAt = [] } = site;
+  const { fix, notes } = withinFunctionLimit({ fix: withAdvisedDuration(remedy, options), notes: remedy.notes }, site.functionLimitMs);
+  return breaks(site.location, 'handshake', messageData(site, fix), {
+    notes,
+    ...(site.inLambda === true && { severity: 'medium' }),
+    ...(ineffectiveAt.length > 0 && { yieldsTo: { rules: ['no-ineffective-timeout'], at: ineffectiveAt } }),
+  });
 }
 
 function judgeExpired(site: DeadlineSite, { at = site.location }: NoDeadline): SiteVerdict<MessageId> {

@@ -7,6 +7,7 @@ export type MessageId =
   | 'client'
   | 'callOnClient'
   | 'wrapper'
+  | 'handshake'
   | 'disabled'
   | 'connectOnly'
   | 'signalWithoutTimer'
@@ -54,6 +55,11 @@ export const messages: Readonly<Record<MessageId, Message>> = {
   wrapper: {
     what: '`{callee}` makes a remote call with no timeout{paths}.',
     why: 'The call can hang: {otherwise}.',
+    fix: '{advice}',
+  },
+  handshake: {
+    what: '`{callee}` has no timeout for its opening handshake.',
+    why: 'If the server accepts the connection and never answers, no event fires, so nothing fails or reconnects.',
     fix: '{advice}',
   },
   disabled: {

@@ -3,4 +3,6 @@ export const objectHelpers = {
   packages: /^(lodash|lodash-es|es-toolkit(\/compat)?|remeda|radash|underscore)$/,
   /** `lodash/omit`, `lodash/omit.js`, `lodash.omit`: the module is the function. */
   single: /^lodash(?:-es)?[/.]([a-z]+)(?:\.js)?$/i,
+  /** The functions of these packages, `Object` and `Reflect` that may change their first argument. */
+  mutating: /^(?:assign|extend|merge|mergeWith|set)$/,
 } as const;

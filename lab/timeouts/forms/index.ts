@@ -10,6 +10,7 @@ import { otherPostgresForms, postgresForms } from './postgres.ts';
 import { otherRedisForms, redisForms } from './redis.ts';
 import { otherSdkForms, sdkForms } from './sdks.ts';
 import { sharedForms } from './shared.ts';
+import { socketForms } from './sockets.ts';
 
 /** The most reported libraries, and the clients of PostgreSQL and Redis. CI runs these. */
 export const commonForms: Forms = {
@@ -34,4 +35,5 @@ export const forms: Forms = {
   ...otherMongodbForms,
   ...mysqlForms,
   ...limitForms,
+  ...socketForms,
 };

@@ -8,7 +8,15 @@ export default {
   checked: '8.23.0',
   exports: { '.': 'WebSocket', default: 'WebSocket', WebSocket: 'WebSocket', 'default.WebSocket': 'WebSocket' },
   kinds: {
-    WebSocket: { construct: { is: 'client', returns: 'socket', options: [1, 2], deadline: 'handshake', stream: true } },
+    WebSocket: {
+      construct: {
+        is: 'client', returns: 'socket', options: [1, 2], deadline: 'handshake', stream: true,
+        handshake: {
+          option: 'handshakeTimeout', url: 0, opened: 'open',
+          laterEvents: ['message', 'close', 'error', 'ping', 'pong', 'upgrade', 'redirect', 'unexpected-response'],
+        },
+      },
+    },
     socket: {
       members: {
         send: { is: 'remote-call', effect: 'write', judged: 'client' },
@@ -39,7 +47,11 @@ export default {
         },
       ],
       fix: 'set `handshakeTimeout: 5000` in the options',
-      notes: [{ tag: 'ping', text: 'The option covers only the handshake: also ping from a timer, and terminate the socket without a pong.' }],
+      notes: [
+        { tag: 'error event', inFix: true, text: 'The timeout arrives as an `error` event: listen for it, or the process exits, and reject whatever waits for `open`.' },
+        { tag: 'ping', text: 'The option covers only the handshake: also ping from a timer, and terminate the socket without a pong.' },
+        { tag: 'login', text: 'A login after `open` needs its own timer.' },
+      ],
     },
   },
   unstated: {

@@ -134,6 +134,16 @@ export interface ClientOperation extends OperationBase {
   readonly poolWait?: string;
   /** The client opens a long-lived stream, such as a WebSocket, which a deadline would interrupt. */
   readonly stream?: boolean;
+  /** The stream starts with a handshake, which waits forever without `option`. */
+  readonly handshake?: {
+    readonly option: string;
+    /** The position of the address. */
+    readonly url: number;
+    /** The event that ends a successful handshake. */
+    readonly opened: string;
+    /** The other events, none of which fires while the peer is silent. */
+    readonly laterEvents: readonly string[];
+  };
   /** The method that opens the connection. Until it is called, every other call fails immediately. */
   readonly openedBy?: string;
   /**

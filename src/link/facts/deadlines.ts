@@ -37,6 +37,8 @@ export interface DeadlineSite {
   readonly blocking?: 'shared' | 'alike' | 'inherited' | 'perhaps';
   /** A blocking read on this client that asks for a finite wait, and has no limit above that wait. */
   readonly blockingRead?: BlockingRead;
+  /** Set if no limit on the opening handshake of this stream was found. `deadline` is about the open stream. */
+  readonly handshake?: { readonly kind: 'none' } | Unknown;
   /** The calls on this client that lack a timeout of their own, if others have one. */
   readonly callsLeft?: { readonly first: NamedCall; readonly count: number };
   /** The option that this pool lacks to limit the wait for a free connection, if its query timeout depends on the URL. */

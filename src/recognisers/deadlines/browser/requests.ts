@@ -4,6 +4,7 @@ import { membersAsWritten } from '../../../link/ir/index.ts';
 import { argument, knownPrefix, optionsArgument, possibleValuesOf, unknown } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { fileEntries } from '../../../models/entries/index.ts';
+import { hostIsSetting } from '../model/settings.ts';
 import { isSpanInFunction } from '../model/syntax.ts';
 import { assignedDefaults, hasInterceptor } from '../options/defaults.ts';
 import { importsServerModule, isReachedByHandler } from './server-evidence.ts';
@@ -28,7 +29,8 @@ function lacksHost(program: Program, ref: CallRef, callee: OperationCallee): boo
   if (bases.length > 0 && !allStartLike(program, bases, isRelativeUrl)) return false;
   // An interceptor may add the host.
   if (operation.base !== undefined && on !== undefined && hasInterceptor(program, on, ref)) return false;
-  return bases.length > 0 ? !allStartLike(program, [address], isAbsoluteUrl) : allStartLike(program, [address], isRelativeUrl);
+  const isRelative = bases.length > 0 ? !allStartLike(program, [address], isAbsoluteUrl) : allStartLike(program, [address], isRelativeUrl);
+  return isRelative && !hostIsSetting(program, ref, operation.url);
 }
 
 /** `axios.get('/orders', { baseURL })`, or else `axios.defaults.baseURL = url`. */

@@ -5,6 +5,7 @@ import type { CallRef, Program } from '../../../link/values/index.ts';
 import { callsOwnServer } from '../../addresses/index.ts';
 import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import type { RemoteCallee } from '../model/callees.ts';
+import { hostIsSetting } from '../model/settings.ts';
 import { isTimeoutAddedToOptions, setIndirectly } from '../options/indirect-options.ts';
 import { targetsLoopback } from './local-targets.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
@@ -18,7 +19,8 @@ export function callExemption(program: Program, ref: CallRef, callee: RemoteCall
   const isHttp = callee.library.category === 'http';
   if (isHttp && isProxiedRequest(ref.unit, ref.call)) return { kind: 'not-applicable', why: 'passed-through' };
   if (targetsLoopback(program, ref, callee)) return { kind: 'not-applicable', why: 'same-machine' };
-  if (isHttp && callsOwnServer(program, ref, callee.operation.url ?? 0))
+  const { url = 0 } = callee.operation;
+  if (isHttp && callsOwnServer(program, ref, url) && !hostIsSetting(program, ref, url))
     return { kind: 'unknown', reason: 'it calls a server in the same program' };
   if (isUnreachedByCallers(program, ref)) return unreachedByCallers;
   if (mayLackCallback(program, ref, callee, facts)) return { kind: 'unknown', reason: 'no callback is known to wait for it' };

@@ -2,8 +2,9 @@
 import type { RemoteCallOperation } from '../../../catalog/schema.ts';
 import { argument, argumentRef, knownPrefix, optionAt, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
+import { hostIsSetting } from '../model/settings.ts';
 
-const LOOPBACK = /^https?:\/\/(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])([:/]|$)/i;
+const LOOPBACK = /^(?:http|ws)s?:\/\/(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])([:/]|$)/i;
 
 /** `https://host` or `//host`, for which `new URL(path, base)` ignores the path of the base. */
 const ABSOLUTE_URL = /^(?:[a-z][\w+.-]*:|\/\/)/i;
@@ -14,11 +15,17 @@ const ABSOLUTE_URL = /^(?:[a-z][\w+.-]*:|\/\/)/i;
  */
 export function targetsLoopback(program: Program, ref: CallRef, { operation, library }: RemoteCallee): boolean {
   const position = operation.url ?? (library.category === 'http' ? 0 : undefined);
-  const address = position === undefined ? undefined : argument(program, ref, position);
+  return position !== undefined && isLoopbackAt(program, ref, position);
+}
+
+/** Whether this argument is a loopback address, and no setting can change that. */
+export function isLoopbackAt(program: Program, ref: CallRef, position: number): boolean {
+  const address = argument(program, ref, position);
   if (address === undefined) return false;
-  return possibleValuesOf(address)
+  const isLocal = possibleValuesOf(address)
     .flatMap((one) => (one.is === 'object' ? possibleValuesOf(optionAt(program, one, 'url')) : [one]))
     .every((url) => LOOPBACK.test(knownPrefix(program, url)));
+  return isLocal && !hostIsSetting(program, ref, position);
 }
 
 /** `fetch(new URL('./font.ttf', import.meta.url))`. Any path without a scheme counts, including a bundler's alias. */

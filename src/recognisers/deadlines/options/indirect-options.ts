@@ -8,10 +8,15 @@ import { callees, optionAt, type CallRef, type FunctionValue, type Program } fro
 export const setIndirectly: Deadline = { kind: 'unknown', reason: 'another statement may set the timeout' };
 
 /** Whether another statement adds a timeout to an options object of this call. */
-export function isTimeoutAddedToOptions(program: Program, { unit, call }: CallRef, { options }: DeadlineFacts): boolean {
+export function isTimeoutAddedToOptions(program: Program, ref: CallRef, { options }: DeadlineFacts): boolean {
   const timeoutKeys = options
     .filter(({ coverage, form }) => coverage !== 'connect' && (form === 'duration' || form === 'abort-signal'))
     .map(({ path }) => path);
+  return isOptionAdded(program, ref, timeoutKeys);
+}
+
+/** The same, for the given options. */
+export function isOptionAdded(program: Program, { unit, call }: CallRef, timeoutKeys: readonly string[]): boolean {
   return call.arguments.some(({ value: id }) => {
     const object = unit.value(id);
     if (object?.kind === 'member') return isAssignedBeforeCall({ unit, call }, object, timeoutKeys);

@@ -24,6 +24,7 @@ import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
 import { withBlockingRead } from './blocking-reads.ts';
 import { limitsWholeAttempt, withCallsLeft } from './calls-left.ts';
+import { unlimitedHandshake } from './handshakes.ts';
 
 /** Undefined if the call creates no client, the client sends nothing, or the timeout belongs on a client that it is built on. */
 export function clientSite(program: Program, ref: CallRef, callee: OperationCallee, resendingOf: ResendLookup): DeadlineSite | undefined {
@@ -48,6 +49,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...adjustForBlockingCommands(program, client, uses, withNotes(program, facts, ref, remedy, deadline, resendingOf)),
     ...urlEvidenceOf(program, client, deadline),
     ...missingPoolWait(program, client, deadline),
+    ...unlimitedHandshake(program, client, facts),
     ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, requests) && { unawaitedTelemetry: true }),

@@ -9,7 +9,7 @@ import { runsOnNode } from '../model/node-runtime.ts';
 export function adjustForRuntime(program: Program, unit: FileUnit, sites: readonly DeadlineSite[]): readonly DeadlineSite[] {
   const adjusted = sites.map((site) => withRuntimeRemedy(withoutNodeLimits(program, unit, site)));
   // Lambda's own time limit ends any wait.
-  const inLambda = adjusted.some(({ deadline }) => deadline.kind === 'none') && runsInLambda(program, unit);
+  const inLambda = adjusted.some(({ deadline, handshake = deadline }) => handshake.kind === 'none') && runsInLambda(program, unit);
   return inLambda ? adjusted.map((site) => ({ ...site, inLambda })) : adjusted;
 }
 

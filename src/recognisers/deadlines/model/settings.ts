@@ -1,0 +1,72 @@
+/** Recognises values that come from a setting: a member of an object that some code changes. Its written value is only a default. */
+import { flowsFromRef } from '../../../link/dataflow/index.ts';
+import { ALIAS, literalProperties, OPERATOR, returnsOf, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { argumentInFrame, argumentRef, importedExpression, knownPrefix, projectCallees } from '../../../link/values/index.ts';
+import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
+import { isChangedObject, objectsIn } from './changed-objects.ts';
+
+/** `/orders`, `api/` or `http://localhost:`, after which no text changes the host. */
+const PAST_HOST = /^(?:\/(?!\/)|[\w.-]+\/|(?:\w+:)?\/\/[^/]+[:/])/;
+
+/** `${settings.bank.url}/pay`, but not `http://localhost:${settings.port}`. */
+export function hostIsSetting(program: Program, ref: CallRef, position: number): boolean {
+  const address = argumentRef(ref, position);
+  return address !== undefined && address !== 'spread' && readsSetting(program, address);
+}
+
+/** In an address, only the parts that decide its host count. */
+export function readsSetting(program: Program, start: Ref): boolean {
+  return flowsFromRef(start, {
+    edges: [...ALIAS, ...OPERATOR],
+    follow: (value, ref) => originsOf(program, value, ref),
+    matches: (value, ref) => isSetting(program, value, ref),
+  }).found;
+}
+
+function isSetting(program: Program, value: Value | undefined, ref: Ref): boolean {
+  if (value?.kind !== 'member') return false;
+  return isChangedObject(program, { ...ref, id: value.object }) || isSetting(program, ref.unit.value(value.object), ref);
+}
+
+function originsOf(program: Program, value: Value, ref: Ref): readonly Ref[] | undefined {
+  switch (value.kind) {
+    case 'template':
+      return hostParts(program, ref, value.parts, value.quasis);
+    case 'binary':
+      return value.operator === '+' ? hostParts(program, ref, [value.left, value.right], []) : undefined;
+    case 'import':
+      return [importedExpression(program, ref) ?? []].flat();
+    case 'parameter':
+      return [argumentInFrame(ref, value) ?? []].flat();
+    case 'object':
+      return propertyOf(ref, 'url');
+    case 'member':
+      return objectsIn(program.evaluate({ ...ref, id: value.object })).flatMap((object) => propertyOf(object, value.property));
+    default:
+      return returnedBy(program, ref);
+  }
+}
+
+function propertyOf(object: Ref, name: string | ValueId): readonly Ref[] {
+  return literalProperties(object.unit, object.id).flatMap(({ key, value: id }) => (key === name ? [{ ...object, id }] : []));
+}
+
+function returnedBy(program: Program, ref: Ref): readonly Ref[] | undefined {
+  const call = ref.unit.callOf(ref.id);
+  if (call === undefined) return undefined;
+  return projectCallees(program, { unit: ref.unit, call }).flatMap(({ unit, function: fn }) =>
+    returnsOf(unit.function(fn)?.body ?? []).flatMap(({ value: id }) => (id === undefined ? [] : [{ unit, id }])),
+  );
+}
+
+function hostParts(program: Program, ref: Ref, parts: readonly ValueId[], texts: readonly string[]): readonly Ref[] {
+  const found: Ref[] = [];
+  let text = '';
+  for (const [index, id] of parts.entries()) {
+    text += texts[index] ?? '';
+    if (PAST_HOST.test(text)) break;
+    found.push({ ...ref, id });
+    text += knownPrefix(program, program.evaluate({ ...ref, id }));
+  }
+  return found;
+}
