@@ -50,7 +50,7 @@ export const paymentKeys: readonly PaymentKey[] = [
   { ...stripe, request: /api\.stripe\.com\/v1\//, fields: ['Idempotency-Key'], place: 'headers' },
   {
     provider: 'PayPal',
-    request: /paypal\.com\/v1\/payments\/payouts\/?$/,
+    request: /\/v1\/payments\/payouts\/?$/,
     fields: ['sender_batch_id', 'PayPal-Request-Id'],
     place: 'body',
     keptFor: '30 days',

@@ -57,9 +57,9 @@ export function unprotectedKey(program: Program, paid: ReachedEffect, work: Reac
 
 /** `/transfer` may also move a repository, and a provider that is not known may reject a reference that it has seen. */
 function isRepeatableRequest(program: Program, { ref, callee }: SideEffect, attempt: Attempt): boolean {
-  if (callee.library.category !== 'http') return true;
+  if (callee.library.category !== 'http' || paymentKeyOf(program, ref, callee) !== undefined) return true;
   if (memberSent(program, ref, isAmountField) === undefined) return false;
-  const reference = paymentKeyOf(program, ref, callee) ? undefined : memberSent(program, ref, (name) => PAYMENT_REFERENCE.test(name));
+  const reference = memberSent(program, ref, (name) => PAYMENT_REFERENCE.test(name));
   return reference === undefined || freshness(program, reference, attempt) === 'yes';
 }
 
@@ -80,7 +80,10 @@ function closesRow(program: Program, write: ReachedEffect, paid: ReachedEffect, 
   const { operation, assignments } = write.effect;
   if (operation === 'read' || operation === 'insert' || !precedes(write, paid) || runsOnFailure(write)) return false;
   if (operation === 'delete' || valueMovedBy(program, write.effect) !== undefined) return true;
-  const selecting = selectionsBefore(program, write, rows).map(({ column }) => column);
+  // An upsert also sets the columns that identify its row.
+  const selecting = selectionsBefore(program, write, rows)
+    .filter(({ operator, constants }) => operator !== '=' || constants !== undefined)
+    .map(({ column }) => column);
   return assignments.some(
     ({ column, relative }) => STATE_SUFFIX.test(column) || (!relative && selecting.includes(normaliseColumnName(column))),
   );

@@ -42,6 +42,11 @@ it.each([
   ["await paystack.post('/transfer', { amount: row.cents, reference: row.id });", 0, 0],
   ["await paystack.post('/transfer', { amount: row.cents, reference: `pay-${Date.now()}` });", 1, 0],
   ["await paystack.post('/transfer', { amount: row.cents, ...row.details });", 0, 1],
+  [
+    "await axios.post(process.env.PAYPAL + '/v1/payments/payouts', { sender_batch_header: { sender_batch_id: crypto.randomUUID() } });",
+    1,
+    0,
+  ],
   ["await send('/transfer', { amount: row.cents });", 1, 0],
   ["await axios.post('https://bank.acme.dev/transfers', { amount: row.cents }, { headers: { 'Idempotency-Key': row.id } });", 0, 0],
   ["await axios.post('https://mail.acme.dev/emails', { to: row.to });", 0, 0],
