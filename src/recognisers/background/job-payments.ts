@@ -1,11 +1,11 @@
 /** The payments of a file that a job, step, schedule or cron route can make twice. The next run takes up whatever was not recorded as paid. */
 import { paymentKeyNote } from '../../catalog/index.ts';
-import { callsTo, factsOf, functionOf, operationsIn, unitsInScope } from '../../link/callgraph/index.ts';
+import { callsTo, factsOf, functionOf, unitsInScope } from '../../link/callgraph/index.ts';
 import { CRON_ROUTE, isTestOrMockPath } from '../../link/heuristics/index.ts';
 import { argumentIds, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { JobPayment, NamedCall } from '../../link/program-facts.ts';
 import { defineQuery, sitesAt } from '../../link/query/index.ts';
-import { namedCall, textOf, unitsOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { libraryCallees, namedCall, textOf, unitsOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { moneyInUrl } from '../../models/money/index.ts';
 import {
@@ -64,14 +64,19 @@ function evidenceOf(program: Program, { runner }: Run, paid: ReachedEffect): Omi
 /** The remote calls that pay, and the calls that give a wrapper the path of a payment: `request('POST', '/transfer', body)`. */
 const paymentCallsIn = defineQuery((program: Program, unit: FileUnit): readonly CallEvent[] => {
   const isPaymentPath = (text = ''): boolean => text.startsWith('/') && moneyInUrl(text) === 'payment';
-  const direct = operationsIn(program, unit, 'remote-call').filter(
-    ({ call, callee }) =>
-      ['http', 'vendor'].includes(callee.library.category) && paysOrBills(program, accessOf(program, { unit, call }, callee)),
+  // A client that may be null has several callees.
+  const direct = callsTo(program, unit, 'operation').filter((call) =>
+    libraryCallees(program, { unit, call }).some(
+      (callee) =>
+        callee.operation.is === 'remote-call' &&
+        ['http', 'vendor'].includes(callee.library.category) &&
+        paysOrBills(program, accessOf(program, { unit, call }, callee)),
+    ),
   );
   const wrapped = callsTo(program, unit, 'function').filter((call) =>
     argumentIds(call).some((id) => isPaymentPath(textOf(unit.value(id)))),
   );
-  return [...direct.map(({ call }) => call), ...wrapped];
+  return [...direct, ...wrapped];
 });
 
 /** Whether the call is the innermost one that shows the effect to be a payment. */

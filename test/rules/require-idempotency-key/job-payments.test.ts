@@ -47,6 +47,7 @@ it.each([
     1,
     0,
   ],
+  ['const client = process.env.KEY ? stripe : null; await client.invoiceItems.create({ amount: row.cents });', 1, 0],
   ["await send('/transfer', { amount: row.cents });", 1, 0],
   ["await axios.post('https://bank.acme.dev/transfers', { amount: row.cents }, { headers: { 'Idempotency-Key': row.id } });", 0, 0],
   ["await axios.post('https://mail.acme.dev/emails', { to: row.to });", 0, 0],
