@@ -19,7 +19,7 @@ const OPTION_PATHS: Readonly<Record<string, readonly string[]>> = {
   sequelize: ['dialectOptions'],
   typeorm: ['extra'],
 };
-const SERVER_SETTING = /^statement_timeout:/;
+const SERVER_SETTING = 'statement_timeout:';
 /** Only their advice has a client-side timeout for queries. */
 const DETECTS_STALL = new Set(['pg', 'sequelize']);
 
@@ -44,9 +44,9 @@ function adviceOnRole({ name, message, original }: Program): Variant {
     source: withOptions(
       name,
       original,
-      options.filter((option) => !SERVER_SETTING.test(option)),
+      options.filter((option) => !option.startsWith(SERVER_SETTING)),
     ),
-    roleSettings: options.filter((option) => SERVER_SETTING.test(option)).map((option) => option.replace(':', ' =')),
+    roleSettings: options.filter((option) => option.startsWith(SERVER_SETTING)).map((option) => option.replace(':', ' =')),
     expected: DETECTS_STALL.has(name) ? [] : ['network stall: no timeout'],
   };
 }

@@ -69,7 +69,7 @@ export const recordedCall: Form = async (op) => {
 export const versioned: Form = async (op) => {
   const row = await op.sql('SELECT version FROM account');
   await op.work();
-  await orRefuse(op.sql('UPDATE account SET version = version + 1 WHERE version = $1 RETURNING 1', row?.['version']));
+  await orRefuse(op.sql('UPDATE account SET version = version + 1 WHERE version = $1 RETURNING 1', row?.version));
   await finish(op);
 };
 

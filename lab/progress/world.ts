@@ -82,7 +82,7 @@ export async function openWorld(postgresPort: number, redisPort: number): Promis
       await ended;
       pool = await openPool();
     }
-    return Number((await sql('SELECT count(*) FROM (SELECT id FROM done GROUP BY id HAVING count(*) = 1) once'))?.['count']);
+    return Number((await sql('SELECT count(*) FROM (SELECT id FROM done GROUP BY id HAVING count(*) = 1) once'))?.count);
   };
   await sql(SCHEMA);
   return { redisPort, sql, redis, borrow, track, countFinished };

@@ -164,7 +164,7 @@ describe('the preconditions of an edit', () => {
   ])('mark only the edit when it %s', async (words, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');
     expect(findings[0]?.unsafeSuggestion?.reason).toContain(words);
-    expect(findings[0]?.notes).toBeUndefined();
+    expect(findings[0]?.message).not.toContain(words);
   });
 
   it("keep pg's edit, which cuts a burst, from plain fix, and explain says so", async () => {

@@ -105,7 +105,7 @@ describe.each([
   ['holds holds holds', CERTAIN],
   ['unknown unknown unknown', UNCERTAIN],
 ])('a key gives %s', (expected, forms) => {
-  it.each(Object.entries(forms))('with %s', async (name, files) => {
+  it.each(Object.entries<Record<string, string>>(forms))('with %s', async (name, files) => {
     expect(await verdicts(files, withKey)).toBe(expected);
     // A base class may come from a package, and the column is named like the event's id.
     expect(await verdicts(files, withoutKey)).toBe(`${name === 'a base class' ? 'unknown' : 'breaks'} breaks breaks`);

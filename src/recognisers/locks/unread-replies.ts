@@ -20,7 +20,7 @@ import { releasesInFile } from './releases/release-sites.ts';
 
 export function unreadLockRepliesIn(program: Program, unit: FileUnit): readonly NamedCall[] {
   return operationsIn(program, unit, 'remote-call').flatMap(({ call, callee: { operation, library, on } }) => {
-    const facts = operation.is === 'remote-call' && library.category === 'cache' ? library.locks?.[operation.lock ?? ''] : undefined;
+    const facts = library.category === 'cache' ? library.locks?.[operation.lock ?? ''] : undefined;
     const ref = { unit, call };
     const id = argumentId(call, 0);
     if (facts === undefined || id === undefined || readsReply(program, ref) || isReadBack(ref)) return [];

@@ -57,8 +57,11 @@ describe('a write that resolves with its error', () => {
   it('gives one finding that names each table', async () => {
     expect(await findingsOf(`await ${write}; await pay(id);`)).toMatchObject([
       {
-        message: expect.stringContaining('`bookings`'),
-        related: [{ message: expect.stringContaining('`bookings`') }, { message: expect.stringContaining('`orders`') }],
+        message: expect.stringContaining('`bookings`') as unknown,
+        related: [
+          { message: expect.stringContaining('`bookings`') as unknown },
+          { message: expect.stringContaining('`orders`') as unknown },
+        ],
       },
     ]);
   });

@@ -29,14 +29,14 @@ it.each([
   [NOTE + BALANCE, 300_000, 'critical', 'wallets'],
   [NOTE + BALANCE + PAYMENT, 300_000, 'critical', 'transfers'],
 ])('%s under %i ms is %s, and names %s', async (work, ms, severity, name) => {
-  expect(await check(underLock(`\n${work}`, ms))).toMatchObject([{ severity, what: expect.stringContaining(name) }]);
+  expect(await check(underLock(`\n${work}`, ms))).toMatchObject([{ severity, what: expect.stringContaining(name) as unknown }]);
 });
 
 it.each([
   [`if ((await pool.query('SELECT 1 FROM notes WHERE owner = $1', [id])).rowCount < 3) ${NOTE}`, 'FOR UPDATE'],
   ['if ((await places.countDocuments({ tour: id })) < 3) await places.insertOne({ tour: id });', 'cover what was checked'],
 ])('advises a row lock only in SQL: %s', async (work, advice) => {
-  expect(await check(underLock(work))).toMatchObject([{ fix: expect.stringContaining(advice) }]);
+  expect(await check(underLock(work))).toMatchObject([{ fix: expect.stringContaining(advice) as unknown }]);
 });
 
 it("keeps an outer lock's finding for its own write", async () => {
@@ -54,4 +54,17 @@ it.each([
   const code = `export async function ${name}(id, owner) { ${body.replace('SET', "redis.set('lock:' + id, owner, 'PX', 5000, 'NX')")} }
     export const releaseLock = (id) => redis.del('lock:' + id);`;
   expect((await check(code, 'require-lock-ttl')).map(({ messageId }) => messageId)).toEqual(ids);
+});
+
+it.each([
+  ['client', 1],
+  ['pool', 2],
+])("after `UPDATE … RETURNING` in the client's transaction, a write through the %s leaves %i unfenced", async (connection, count) => {
+  const [finding] = await check(
+    underLock(`const client = await pool.connect(); await client.query('BEGIN');
+      const { rows } = await client.query('UPDATE wallets SET balance = balance - 5 WHERE id = $1 RETURNING balance', [id]);
+      await ${connection}.query('UPDATE wallets SET tier = $2 WHERE id = $1', [id, rows[0].balance / 100]);
+      await client.query('COMMIT');`),
+  );
+  expect(finding?.related.filter(({ call }) => call !== undefined)).toHaveLength(count);
 });

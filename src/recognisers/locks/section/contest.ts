@@ -11,10 +11,12 @@ import {
   involvesMoney,
   isolationFactsOf,
   isReadModifyWrite,
+  isResultUsed,
   isRowStore,
   keyEnforcesCheck,
   levelInSql,
   namesTableOf,
+  sharesTransaction,
   tableNameOf,
   valueMovedBy,
   type SideEffect,
@@ -30,7 +32,21 @@ export function contestFor(visit: Visit, write: SideEffect, alone: Outcome): Out
   const checks = reads.filter((read) => namesTableOf(tableNameOf(write), read));
   if (checks.length > 0 && write.operation === 'insert' && isRowStore(program, write.ref, write.callee))
     return checkedInsert(visit, write, checks, alone);
-  return alone.fence === 'none' && followsDecision(visit, write, checks) ? { ...alone, fence: 'unknown' } : alone;
+  const mayBeDecided =
+    alone.fence === 'none' &&
+    (followsDecision(visit, write, checks) || (checks.length === 0 && write.operation === 'overwrite' && followsOwnUpdate(visit, write)));
+  return mayBeDecided ? { ...alone, fence: 'unknown' } : alone;
+}
+
+/** `UPDATE … RETURNING` holds its row until the commit, so what it returns cannot go stale in that transaction. */
+function followsOwnUpdate({ program, holderWrites, callPath }: Visit, write: SideEffect): boolean {
+  return holderWrites.some(
+    (update) =>
+      update.operation !== 'insert' &&
+      namesTableOf(tableNameOf(write), update) &&
+      isResultUsed(program, update.ref) &&
+      sharesTransaction(program, [...callPath, update.ref], [...callPath, write.ref]) !== 'no',
+  );
 }
 
 function checkedInsert(visit: Visit, insert: SideEffect, checks: readonly SideEffect[], { late, fence }: Outcome): Outcome {
