@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { LIMITS } from '../../src/discover/index.ts';
 import { analyse } from '../../src/engine/analyse.ts';
+import { checkJson } from '../support/real-cli.ts';
 import { SHARING_ENV } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
@@ -139,4 +140,17 @@ it.each(['db/2.sql', 'prisma/schema.prisma'])('warns of an unread %s, also from 
   expect(await check('--strict-input')).toMatchObject({ code: 2, stderr });
   writeFileSync(path.join(cwd, name), '');
   expect(await check('--strict-input')).toMatchObject({ code: 1 });
+});
+
+it.each([
+  "new Queue('payments').add('pay', job.data)",
+  "new Pool().query('INSERT INTO payments (reference) VALUES ($1)', [job.data.reference])",
+])('still asks about a consumer with %s where a key is uncertain', async (write) => {
+  const root = scratch({
+    'package.json': '{}',
+    'schema.sql': "DO $$ BEGIN EXECUTE format('CREATE UNIQUE INDEX ON %I (reference)', name); END $$",
+    'worker.js': `import { Queue, Worker } from 'bullmq'; import { Pool } from 'pg'; new Worker('in', async (job) => { await ${write}; });`,
+  });
+  const { hotspots } = await checkJson(root, '--show', 'hotspots', '--rule', 'require-idempotency-key');
+  expect(hotspots).toMatchObject([{ source: 'consumer-write' }]);
 });

@@ -12,7 +12,6 @@ import {
   handlerAsAttempt,
   harmOfRepeating,
   keyIsOnlyPayloadId,
-  rejectionByUniqueKey,
   repeatedWriteOf,
   shortName,
   sideEffectOf,
@@ -59,8 +58,6 @@ export function secondRunOf(program: Program, handler: FunctionValue, workflow =
       const best = bestDuplicateCheck(program, reached, work, attempt);
       const guard = best && { kind: best.check, location: locationOf(best.by.effect) };
       if (guard?.kind === 'stops') guards.push({ ...guard, protects: repeatedWriteOf(program, reached) });
-      else if (rejectionByUniqueKey(program, effect).rejects === 'maybe')
-        undecided.push({ call: shortName(effect), location: locationOf(effect) });
       else duplicates.push({ repeats: repeatedWriteOf(program, reached), write: describeWrite(reached), guard });
     } else if (outcome === 'keyed' && !isUnproved) guards.push({ kind: 'idempotency-key', location: locationOf(effect) });
     else if (effect.guard === 'unique-key' || effect.guard === 'version') guards.push({ kind: effect.guard, location: locationOf(effect) });

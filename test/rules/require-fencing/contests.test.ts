@@ -68,3 +68,14 @@ it.each([
   );
   expect(finding?.related.filter(({ call }) => call !== undefined)).toHaveLength(count);
 });
+
+it('judges a lock at the caller of a helper that is a default export', async () => {
+  const files = new Map([
+    ['take.ts', `${CLIENTS} export default async (id) => redlock.acquire([id], 5000);`],
+    ['run.ts', `import take from './take'; ${CLIENTS} ${underLock(NOTE).replace('redlock.acquire([id], 5000)', 'take(id)')}`],
+  ]);
+  const { judgements } = await runCase({ rule: 'require-fencing', files, marks: [] });
+  expect(judgements.filter(({ verdict }) => verdict === 'breaks' || verdict === 'unknown')).toMatchObject([
+    { location: { path: 'run.ts' } },
+  ]);
+});

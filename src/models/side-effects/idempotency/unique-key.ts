@@ -23,8 +23,9 @@ export interface KeyRejection {
 
 /** A key on the row's own id does not count: ids are usually generated, often by a caller that is not in the frame. */
 export function rejectionByUniqueKey(program: Program, insert: Access): KeyRejection {
-  const { operation, statement } = insert;
-  if (operation !== 'insert' && statement.verb !== 'insert') return { rejects: 'unseen', values: [] };
+  const { operation, statement, callee } = insert;
+  const hasNoTables = ['queue', 'broker', 'cache'].includes(callee.library.category);
+  if (hasNoTables || (operation !== 'insert' && statement.verb !== 'insert')) return { rejects: 'unseen', values: [] };
   const row = knownColumns(program, insert);
   const { keys, isComplete } = declaredKeysOf(program, insert, row);
   const answers = keys.map((key) => keyRejects(program, insert, key, row));

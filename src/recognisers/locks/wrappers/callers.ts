@@ -1,6 +1,6 @@
 /** Is an acquiring call inside a wrapper, and does that wrapper have callers? If so, the lock is judged at those callers. */
 import { callersOf } from '../../../link/callgraph/index.ts';
-import { callsInPlace, classAround, functionAndParents, functionName, type FunctionId } from '../../../link/ir/index.ts';
+import { callsInPlace, classAround, exportedWordIn, functionAndParents, functionName, type FunctionId } from '../../../link/ir/index.ts';
 import { constructionsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Wrapper } from '../model/acquisition.ts';
 import { acquisitionAt, declaredCalleeName, isDispatch, wrapperOf } from './acquisitions.ts';
@@ -33,10 +33,10 @@ export function hasCallers(program: Program, { unit, function: id }: EnclosingWr
   if (outerCall !== undefined && acquisitionAt(program, { unit, call: outerCall })?.via?.fn.function === id) return true;
   if (callsInPlace(unit, id).length > 0) return true;
   const name = functionName(unit, id);
-  return (
-    name !== '' &&
-    callersOf(program, { unit, function: id }).some((edge) => declaredCalleeName(edge) === name && !isDispatch(program, edge))
-  );
+  // A default export is imported under any name.
+  const isByName = (edge: CallRef): boolean =>
+    name === (name === 'default' ? exportedWordIn(edge.unit.facts, edge.call.callee) : declaredCalleeName(edge));
+  return name !== '' && callersOf(program, { unit, function: id }).some((edge) => isByName(edge) && !isDispatch(program, edge));
 }
 
 /** Whether only part of the program is analysed, and the wrapper or its class is exported. */
