@@ -107,8 +107,9 @@ export interface FileSites {
   readonly claims?: readonly ClaimSite[];
   /** @internal In the published types, it would widen `ListName`. */
   readonly lateFinishes?: readonly LateFinish[];
+  /** @internal In the published types, it would widen `ListName`. */
   readonly jobPayments?: readonly JobPayment[];
-  /** The commands that take a lock, and whose reply nothing reads. */
+  /** @internal As above. The commands that take a lock, and whose reply nothing reads. */
   readonly unreadLockReplies?: readonly NamedCall[];
   readonly callLoops: readonly CallLoop[];
   readonly transports: readonly TransportSite[];

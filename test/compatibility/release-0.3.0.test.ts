@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { decisions, edit, GATES, storedRelease } from './stored-release.ts';
+import { decisions, edit, GATES, identities, storedRelease } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, reviewSinceRelease, mergedPage } = storedRelease('0.3.0', 'depot');
 
 describe('the files of 0.3.0', () => {
   it('give the same findings and hotspots under the same settings', async () => {
-    const outline = ({ findings, hotspots = [] }: CheckReport): object[] => [
-      ...findings.map(({ rule, location, fingerprint, severity, suppression }) => ({ rule, location, fingerprint, severity, suppression })),
-      ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
-    ];
+    const outline = (report: CheckReport): object[] => [...identities(report)];
     const before = outline(releasedCheck);
     expect(before).toHaveLength(8);
     expect(outline(await checkJson(copyOfService(), '--no-baseline', '--show', 'hotspots'))).toEqual(expect.arrayContaining(before));

@@ -9,7 +9,7 @@ const { released, releasedCheck, copyOfService, reviewSinceRelease, mergedPage }
 const NESTED_RETRIES = [{ rule: 'no-nested-retry' }, { rule: 'no-nested-retry' }];
 
 describe('the files of 0.4.0', () => {
-  it('give the same findings and hotspots, and lower only the severities of queue jitter and bounded delays', async () => {
+  it('give the same findings and hotspots, and lower only the severities of repeated mails, queue jitter and bounded delays', async () => {
     const outline = ({ findings, hotspots = [] }: CheckReport): object[] => [
       ...findings.map(({ rule, location, fingerprint, suppression }) => ({ rule, location, fingerprint, suppression })),
       ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
@@ -20,10 +20,12 @@ describe('the files of 0.4.0', () => {
 
     const before = new Map(releasedCheck.findings.map(({ fingerprint, severity }) => [fingerprint, severity]));
     const changed = current.findings.filter(({ fingerprint, severity }) => (before.get(fingerprint) ?? severity) !== severity);
-    expect(changed.map(({ rule, location, severity }) => `${location.path} ${rule} ${severity}`)).toEqual([
+    expect(changed.map(({ rule, location, severity }) => `${location.path} ${rule} ${severity}`).toSorted()).toEqual([
+      'src/server.ts require-idempotency-key medium',
       'src/server.ts require-jitter low',
       'src/summaries.ts require-backoff low',
       'src/summaries.ts require-backoff low',
+      'src/workers.ts require-idempotency-key medium',
       'src/workers.ts require-jitter low',
     ]);
   });

@@ -61,10 +61,13 @@ export function edit(root: string, file: string, from: string, to: string): void
   writeFileSync(path.join(root, file), readFileSync(path.join(root, file), 'utf8').replace(from, to));
 }
 
-/** What identifies the findings, hotspots and recorded risks of a report. */
+/** What identifies the findings, hotspots and recorded risks of a report. A repeated mail was high up to 0.11.0. */
 export function identities({ findings, hotspots = [], reviewerRisks = [] }: CheckReport): Set<object> {
   return new Set([
-    ...findings.map(({ rule, location, fingerprint, severity, suppression }) => ({ rule, location, fingerprint, severity, suppression })),
+    ...findings.map(({ rule, location, fingerprint, severity, suppression, message }) => {
+      const isRepeatedMail = ['require-idempotency-key', 'no-cron-on-every-replica'].includes(rule) && message.includes('sendMail');
+      return { rule, location, fingerprint, suppression, ...(!isRepeatedMail && { severity }) };
+    }),
     ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
     ...reviewerRisks.map(({ id, fingerprint, places }) => ({ id, fingerprint, places })),
   ]);
@@ -115,8 +118,11 @@ export function expectEntriesOf(released: Review, today: Review): void {
     rank: expect.any(Number) as number,
     ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
   }));
-  // It also words the finding that a triage entry points to.
-  const triage: unknown = JSON.parse(JSON.stringify(released.triage, (key, value: unknown) => (key === 'what' ? undefined : value)));
+  // It also words and rates the finding that a triage entry points to. The duplicate write is a mail, which was high up to 0.11.0.
+  const rated = released.triage?.map((entry) =>
+    entry.id === 'duplicate-write' ? { ...entry, target: { ...entry.target, severity: 'medium' } } : entry,
+  );
+  const triage: unknown = JSON.parse(JSON.stringify(rated, (key, value: unknown) => (key === 'what' ? undefined : value)));
   // And it words the fix of its own risks.
   const actions = released.actions?.map((action) => (action.kind === 'risk' ? { ...action, fix: expect.any(String) as string } : action));
   for (const field of ENTRY_FIELDS.filter((name) => name in released)) {

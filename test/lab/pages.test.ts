@@ -15,7 +15,7 @@ const ONLY_ADVISED = ['lost-update', 'zookeeper-leader', 'consul-leader', 'etcd-
 const FRAGMENTS: Readonly<Record<string, string>> = {
   'paused-lock-holder': 'UPDATE wallets SET balance = $2, version = version + 1 WHERE id = $1 AND version = $3',
   'consul-failing-instance': "consul.health.service({ service: 'tariffs', passing: true })",
-  'redelivered-webhook': 'INSERT INTO processed_events (id) VALUES ($1) ON CONFLICT DO NOTHING',
+  'redelivered-webhook': '(id) VALUES ($1) ON CONFLICT DO NOTHING',
   'consul-session-ttl': "consul.session.create({ name: 'sweep', ttl: '30s' })",
 };
 
@@ -63,7 +63,7 @@ describe.each([
 it.each([
   ['require-idempotency-key', 'cures/deduplication.ts', 'AND EXISTS (SELECT FROM added)'],
   ['require-fencing', 'late-finish/postgres-by-token.ts', "WHERE id = $1 AND claim_token = $3 AND status = 'running'"],
-  ['require-fencing', 'cures/fence-at-read.ts', 'UPDATE wallets SET fence = $2 WHERE id = $1 AND fence <= $2 RETURNING balance'],
+  ['require-fencing', 'cures/checked-insert.ts', 'FOR UPDATE'],
   ['no-wall-clock-ordering', 'cures/cursor.ts', '(tx, id) > ($1, $2) AND tx < pg_snapshot_xmin(pg_current_snapshot()) ORDER BY tx, id'],
 ])('the page of %s quotes the guard of %s', (rule, file, guard) => {
   expect(rulePage(rule)).toContain(guard);

@@ -42,6 +42,8 @@ function handleError(error) { console.error(error); }
 async function quietly(work) { try { await work(); } catch (error) { console.error(error); } }
 `;
 const POST = 'axios.post(`${process.env.B}/charges`, { amount: e.amount }, { timeout: 1000 })';
+// A job's payment is reported even if nothing after it throws.
+const ORDER = 'axios.post(`${process.env.B}/orders`, { item: e.item }, { timeout: 1000 })';
 const GET = 'axios.get(`${process.env.B}/stock`, { timeout: 1000 })';
 const UPDATE = "db.query('UPDATE orders SET note = $2 WHERE id = $1', [e.orderId, e.note])";
 
@@ -75,7 +77,7 @@ const CHECKS: readonly Check[] = [
     reports: THROWING,
     source: (form) => route(`await retry(async () => { ${form(POST)} }, { retries: 3 });`),
   },
-  { name: 'consumer', rule: 'require-idempotency-key', reports: THROWING, source: (form) => consumer(`await ${POST}; ${form(UPDATE)}`) },
+  { name: 'consumer', rule: 'require-idempotency-key', reports: THROWING, source: (form) => consumer(`await ${ORDER}; ${form(UPDATE)}`) },
   {
     name: 'nested',
     rule: 'no-nested-retry',

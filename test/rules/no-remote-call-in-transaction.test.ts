@@ -31,7 +31,7 @@ describe('no-remote-call-in-transaction', () => {
         { location: at(9, 'pay.ts'), message: 'calls axios.post' },
       ],
     });
-    expect(judgement.message).toContain('`charge` waits for axios inside a database transaction.');
+    expect(judgement.message).toContain('`charge` waits for axios (in `axios.post`) inside a database transaction.');
   });
 
   it('reports a job sent in a transaction with a specific message', () => {

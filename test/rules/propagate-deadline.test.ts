@@ -16,20 +16,20 @@ describe('propagate-deadline', () => {
       related: [{ location: at(4), message: 'options.signal is given here' }],
     });
     expect(judgement.message).toContain('`options.signal` is received but not passed to `search.get`.');
-    expect(judgement.message).toContain('Pass `signal: options.signal` in the options.');
+    expect(judgement.message).toContain('pass `signal: options.signal` in the options');
   });
 
   it('advises AbortSignal.timeout for a duration that is not passed on', () => {
     expect(judge({ kind: 'time', given: 'timeoutMs', option: { path: 'signal', isSignal: true } })).toMatchObject({
       messageId: 'time',
-      message: expect.stringContaining('`signal: AbortSignal.timeout(timeoutMs)` in the options.') as string,
+      message: expect.stringContaining('`signal: AbortSignal.timeout(timeoutMs)` in the options') as string,
     });
   });
 
   it('advises passing the signal as an argument to a project function', () => {
     const { library, ...own } = handOff({ given: 'signal', callee: 'readProduct' });
     expect(library).toBe(axios);
-    expect(judgeOne(rule, { handOffs: [own] }).message).toContain('Pass `signal` as an argument of `readProduct`.');
+    expect(judgeOne(rule, { handOffs: [own] }).message).toContain('pass `signal` as an argument of `readProduct`.');
   });
 
   it('accepts a forwarded signal, and is unknown when its use is unresolved', () => {

@@ -104,7 +104,7 @@ describe('a retried mail', () => {
   });
 
   it.each(['require-idempotency-key', 'no-retry-on-permanent-error'])('gets one filter from %s, which clears the finding', async (rule) => {
-    expect(await messageOf(rule, mail(''))).toContain("only if `error.responseCode < 500 || error.syscall === 'connect'`");
+    expect(await messageOf(rule, mail(''))).toContain('only after a 4xx reply or a failure to connect');
     expect(await messageOf(rule, mail(ADVISED))).toBe('');
   });
 });

@@ -53,9 +53,12 @@ export function webhookRepeatsOf(program: Program, unit: FileUnit): readonly Web
 /** A site keeps its place and its kind, and names the most harmful of the writes that it stands for. */
 function namingWorst(site: WebhookSite, others: readonly WebhookSite[]): WebhookSite {
   const { kind } = site.outcome;
-  const worst = mostHarmful(others.filter(({ outcome }) => outcome.kind === kind)) ?? site;
+  const alike = others.filter(({ outcome }) => outcome.kind === kind);
+  const worst = mostHarmful(alike) ?? site;
   if (kind === 'suspect') return { ...site, repeats: worst.repeats, write: worst.write };
-  return kind === 'unsafe' && site.value === undefined ? worst : site;
+  if (kind !== 'unsafe' || site.value !== undefined) return site;
+  // The named write sets the severity, which a message must not lower.
+  return mostHarmful(alike.filter(({ repeats }) => !['bulk', 'message', 'incidental'].includes(repeats?.kind ?? ''))) ?? worst;
 }
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {

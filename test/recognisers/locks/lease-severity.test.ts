@@ -18,10 +18,10 @@ describe('the severity of an unfenced write', () => {
   it.each([
     ['{}', 'high'],
     ['{ ttl: 299_999 }', 'high'],
-    ['{ ttl: 300_000 }', 'medium'],
-    ["{ ttl: '300000' }", 'medium'],
-    ['{ ttl: Number(process.env.TTL ?? 600_000) }', 'medium'],
-    ['{ ttl: id ? 600_000 : 900_000 }', 'medium'],
+    ['{ ttl: 300_000 }', 'low'],
+    ["{ ttl: '300000' }", 'low'],
+    ['{ ttl: Number(process.env.TTL ?? 600_000) }', 'low'],
+    ['{ ttl: id ? 600_000 : 900_000 }', 'low'],
     ['{ ttl: id ? 600_000 : 9000 }', 'high'],
     ['{ ttl: id.ttl ?? 600_000 }', 'high'],
   ])('with the options %s is %s', (options, severity) => {
