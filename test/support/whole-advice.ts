@@ -40,8 +40,9 @@ export async function adviceIn(files: ReadonlyMap<string, string>) {
     // A rule's page has the general fix, among its own cautions.
     const printed = letters(text.replace(/<details[^>]* id="rule-[^]*/, ''));
     const has = (words: string) => printed.includes(letters(words));
-    // An output may print one of several places that share a fix.
-    const isWhole = (action: string) => known.some(({ fix, notes = [] }) => fix.includes(action) && [fix, ...notes].every(has));
+    // An output may print one of several places that share a fix. One place's fix may be another's note.
+    const isWhole = (action: string) =>
+      known.some(({ fix, notes = [] }) => [fix, ...notes].some((text) => text.includes(action)) && [fix, ...notes].every(has));
     // The sentences after the first are conditions.
     const actions = advised.filter(hasCautions).map(({ fix }) => fix.split('. ')[0]);
     return actions.filter(has).map((action) => ({ output, action, isWhole: isWhole(action) }));
