@@ -8,7 +8,6 @@ export { intervalTimer, overlapOptions } from './shared/schedulers.ts';
 export { nodeServerLibraries, signalHandlers, type SignalHandlerFacts } from './signal-handlers.ts';
 export { describeNoSafeOption, timerRace, unlistedOptions } from './shared/timer-race.ts';
 export { validate } from './validate.ts';
-/** What is known of each library; sorted by id. */
 export { libraries as catalog } from './registry.ts';
 export { isDurationParser } from './duration-parsers.ts';
 export { handedIn, type CallShape, type ClientFamily, type HandedClient } from './untyped-clients.ts';
