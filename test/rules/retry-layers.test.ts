@@ -103,8 +103,11 @@ describe('a retried mail', () => {
     expect(await reported('require-idempotency-key', `${IMPORTS} ${mail(filter)}`)).toBe(result);
   });
 
-  it.each(['require-idempotency-key', 'no-retry-on-permanent-error'])('gets one filter from %s, which clears the finding', async (rule) => {
-    expect(await messageOf(rule, mail(''))).toContain('only after a 4xx reply or a failure to connect');
+  it.each([
+    ['require-idempotency-key', 'only after a 4xx reply or a failure to connect'],
+    ['no-retry-on-permanent-error', "only if `error.responseCode < 500 || error.syscall === 'connect'`"],
+  ])('gets one filter from %s, which clears the finding', async (rule, words) => {
+    expect(await messageOf(rule, mail(''))).toContain(words);
     expect(await messageOf(rule, mail(ADVISED))).toBe('');
   });
 });
