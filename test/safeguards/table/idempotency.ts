@@ -93,7 +93,7 @@ export const idempotency: readonly Safeguard[] = [
       twin('ineffective value', 'idempotencyKey: key', 'reference: orderId', 'unknown'),
       twin('ineffective value', "'/refunds', { amount, idempotencyKey: key", "'/tickets', { orderId", 'unknown'),
       twin('in the payload', 'idempotencyKey: key', 'metadata: { idempotencyKey: key }'),
-      twin('in the payload', '/refunds', 'https://api.stripe.com/v1/refunds', 'unknown'),
+      twin('in the payload', '/refunds', 'https://api.stripe.com/v1/refunds'),
     ],
   },
   {
