@@ -4,6 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commitAll } from '../support/git-repository.ts';
+import { npm } from '../support/installed-cli.ts';
 import { layOut } from '../support/lay-out.ts';
 import { deadLinks, tokensOf } from '../support/markdown.ts';
 import { scratch } from '../support/scratch.ts';
@@ -33,10 +34,6 @@ const eslint = (name = 'eslint') => node(path.join(root, 'node_modules', name, '
 function saveExample(name: string, page = 'README.md', folder = user) {
   const blocks = readFileSync(path.join(root, page), 'utf8').split(/^```\w*\n/m);
   writeFileSync(path.join(folder, name), blocks.find((block) => block.startsWith(`// ${name}\n`)) ?? 'throw new Error("not on the page");');
-}
-
-function npm(cwd: string, ...args: readonly string[]): string {
-  return execFileSync('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
 }
 
 /** Commits the sources, without dist, and returns the git URL. npm installs the development dependencies, so only the build's are kept. */

@@ -16,8 +16,11 @@ const directory = path.join(runDirectory, 'installed');
 export const installedModules = path.join(directory, 'node_modules');
 export const installedCli = path.join(installedModules, 'fallacies/dist/cli.js');
 
+/** A cache or a mirror can list a new release before it lists that release's dependencies, so the last three days are left out. */
+const SETTLED = `--before=${new Date(Date.now() - 3 * 86_400_000).toISOString()}`;
+
 export function npm(cwd: string, ...args: readonly string[]): string {
-  return execFileSync('npm', [...args, '--prefer-offline', '--no-audit', '--no-fund'], { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
+  return execFileSync('npm', [...args, SETTLED, '--no-audit', '--no-fund'], { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
 }
 
 /** Packs a copy without scripts, since npm 10 runs `prepare` even under --ignore-scripts. */
