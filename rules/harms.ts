@@ -38,6 +38,8 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'require-idempotency-key/constant': harm('work', 1, 'a constant key can drop {call}'),
   'require-idempotency-key/redelivered': harm('work', 1, 'a redelivery can repeat {call}'),
   'require-idempotency-key/unattended': harm('value', 1, 'the next run can repeat {call}'),
+  'require-idempotency-key/movesValue': harm('value', 1, 'a redelivery can repeat {call}'),
+  'require-idempotency-key/overlap': harm('value', 0.75, 'two deliveries can repeat {call}'),
   'require-idempotency-key/webhook': harm('work', 1, 'a resent webhook can repeat {call}'),
   'require-idempotency-key/unasked': { ...harm('repeat', 0.25, "the client's own retry can repeat {call}"), tolerableFor: 'mail' },
   'no-early-ack': harm('work', 1, 'a message is lost when its work fails'),

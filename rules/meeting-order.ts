@@ -18,12 +18,14 @@ const repeats =
   (hotspot) =>
     hotspot.repeats?.kind === kind;
 
+export const paysWithoutKey: Topic['applies'] = (hotspot) => hotspot.source === 'keyless-payment' || repeats('payment')(hotspot);
+
 /** The most important first. */
 const TOPICS: readonly Topic[] = [
+  { applies: paysWithoutKey, consequence: 'may pay twice' },
   { applies: isClaim('require-lock-ttl'), consequence: 'may never finish a row that it claimed before a crash' },
   { applies: isClaim('no-check-then-act'), consequence: 'may process a row twice, since two runs can claim it' },
   { applies: isClaim('require-fencing'), consequence: 'may process a row twice when a worker is slow' },
-  { applies: (hotspot) => hotspot.source === 'keyless-payment' || repeats('payment')(hotspot), consequence: 'may pay twice' },
   { applies: repeats('credit'), consequence: 'may change a balance or stock twice' },
   { applies: repeats('bulk'), consequence: 'may send to a whole list twice' },
   { applies: repeats('creation'), consequence: 'may create a duplicate' },

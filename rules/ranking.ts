@@ -18,6 +18,19 @@ export function compareHarm(a: Priority, b: Priority): number {
   return Number(a.severity === 'low') - Number(b.severity === 'low') || compareStakes(a, b) || b.weight - a.weight || b.reach - a.reach;
 }
 
+interface Urgency {
+  readonly severity: Severity;
+  readonly stakes?: Stakes;
+  /** That of a finding. */
+  readonly rank?: number | undefined;
+}
+
+/** What to fix first, in `check` and on the review's page: by severity, stakes and rank. No third entry has a say. */
+export function compareUrgency(a: Urgency, b: Urgency): number {
+  const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: Urgency): number => rank;
+  return SEVERITY_WEIGHT[b.severity] - SEVERITY_WEIGHT[a.severity] || compareStakes(a, b) || rankOf(a) - rankOf(b);
+}
+
 /** Worst first. */
 export function compareStakes(a: { readonly stakes?: Stakes }, b: { readonly stakes?: Stakes }): number {
   return STAKES.indexOf(a.stakes ?? 'request') - STAKES.indexOf(b.stakes ?? 'request');

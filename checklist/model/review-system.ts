@@ -202,6 +202,8 @@ export interface BlindSpot {
   readonly reason: string;
   /** The package whose calls could not be followed. */
   readonly package?: string;
+  /** How many files it concerns, if it is known to concern several. */
+  readonly files?: number;
   /** Items that would have been pass or n/a without it. */
   readonly blocks: readonly string[];
 }

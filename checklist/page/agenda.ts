@@ -1,4 +1,6 @@
 /** "Start here": the top of the open work, and the places where money moves. */
+import type { Hotspot } from '../../rules/finding.ts';
+import { paysWithoutKey } from '../../rules/meeting-order.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
@@ -28,8 +30,15 @@ export function pageAgenda(review: Review, withMoney: readonly StartingPoint[], 
     return entryOf(topic, [...others.map((other) => other.topic), ...new Set(repeats)]);
   });
   const serious = groups.filter(([{ isSerious }]) => isSerious).length;
-  const byLine = groupBy([...functionEntries(review, withMoney, open), ...moneyHotspots(review, open)], ({ at }) => lineKey(at));
-  const money = [...byLine.values()].map(([first, ...others]) => entryOf(first, [...first.also, ...others])).slice(0, MAX_PLACES);
+  const places = [
+    ...hotspotEntries(review, open, paysWithoutKey),
+    ...functionEntries(review, withMoney, open),
+    ...hotspotEntries(review, open, (hotspot) => hotspot.stakes === 'money' && !paysWithoutKey(hotspot)),
+  ];
+  const byLine = groupBy(places, ({ at }) => lineKey(at));
+  const money = [...byLine.values()]
+    .map(([first, ...others]) => entryOf(first, [...first.also, ...others.flatMap((other) => [other, ...other.also])]))
+    .slice(0, MAX_PLACES);
   const all = [...entries.toSpliced(serious, 0, ...money), ...functionEntries(review, busy, open)];
   return all.slice(0, Math.max(MIN_ENTRIES, serious + money.length));
 }
@@ -83,10 +92,15 @@ function functionEntries(
   });
 }
 
-function moneyHotspots({ guidelines }: Review, open: ReadonlyMap<string, Topic>): readonly AgendaEntry[] {
+function hotspotEntries(
+  { guidelines }: Review,
+  open: ReadonlyMap<string, Topic>,
+  accepts: (hotspot: Hotspot) => boolean,
+): readonly AgendaEntry[] {
   const topics = guidelines
     .flatMap(({ items }) => items.flatMap(({ hotspots = [] }) => hotspots))
-    .filter(({ stakes, location }) => stakes === 'money' && !isSeedCode(location.path, ''))
+    .filter((hotspot) => accepts(hotspot) && !isSeedCode(hotspot.location.path, ''))
+    .sort((a, b) => Number(b.source === 'keyless-payment') - Number(a.source === 'keyless-payment'))
     .flatMap(({ fingerprint }) => open.get(fingerprint) ?? []);
   return [...new Set(topics)].map((topic) => entryOf(topic, []));
 }

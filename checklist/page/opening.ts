@@ -81,10 +81,12 @@ export function openingLists(
   const varied = firstOfEach(functions, ([first, second]) => (first && second ? lineKey(first.at) : (first?.kind ?? '')));
   const weighty = [...new Set([...varied, ...functions])].filter((facts) => scoreOf(facts) > 1);
   const withMoney = weighty.filter((facts) => facts.some(({ movesMoney }) => movesMoney));
+  const moneyFirst = (facts: Readonly<typeof located>): typeof located =>
+    facts.toSorted((a, b) => Number(b.movesMoney) - Number(a.movesMoney));
   const busy = weighty.filter((facts) => !withMoney.includes(facts));
   return {
     startHere: varied.slice(0, MAX_ENTRIES).map(pointOf),
-    pageAgenda: pageAgenda(review, withMoney.map(pointOf), busy.map(pointOf)),
+    pageAgenda: pageAgenda(review, withMoney.map(moneyFirst).map(pointOf), busy.map(pointOf)),
   };
 }
 

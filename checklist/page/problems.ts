@@ -1,38 +1,36 @@
 /** The problems that the rules found: one for each kind of risk, in the words of its findings. */
 import type { Finding } from '../../rules/finding.ts';
+import { compareUrgency } from '../../rules/ranking.ts';
 import { adviceOf } from '../../src/base/advice.ts';
 import { groupBy } from '../../src/base/group-by.ts';
-import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { Evidence, PageProblem, ProblemPlace, QuestionPlace, Review, SystemRisk } from '../model/review.ts';
-import { severities } from '../model/severity.ts';
+import { compareRisks } from '../risks/risk-score.ts';
 import { placeKey } from '../risks/risk-sites.ts';
 import { guidelineOfProblem } from '../sections/contradictions.ts';
 import { isSameCode, SAME_FACT } from './same-fact.ts';
 
 const MAX_FIXES = 5;
-/** Among equal severities, these name a serious risk more often than a lost update does. */
-const BEFORE_LOST_UPDATES: readonly string[] = ['no-timeout', 'call-in-transaction'] satisfies RiskId[];
 
-/** By severity, then by harm. */
+/** In the order in which `check` has their worst findings. */
 export function problemsOf({ systemRisks = [], guidelines, findings, pageQuestions = [] }: Review): readonly PageProblem[] {
   const byFingerprint = new Map(findings.map((finding) => [finding.fingerprint, finding]));
   const asked = groupBy(
     pageQuestions.flatMap(({ places }) => places),
     ({ kind }) => kind,
   );
-  const rankOf = ({ id, severity, rank = 0 }: SystemRisk): number => {
-    const before = systemRisks.filter(
-      (other) => id === 'lost-update' && other.severity === severity && BEFORE_LOST_UPDATES.includes(other.id),
-    );
-    return Math.max(rank, ...before.map((other) => (other.rank ?? 0) + 0.5));
-  };
+  const worstRank = (sites: readonly Evidence[], { severity }: SystemRisk): number | undefined =>
+    sites
+      .flatMap(({ fingerprint = '' }) => byFingerprint.get(fingerprint) ?? [])
+      .filter((finding) => finding.severity === severity)
+      .sort(compareUrgency)[0]?.rank;
   const fixed: (readonly string[])[] = [];
   return systemRisks
     .filter(({ practice }) => !practice)
-    .sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity) || rankOf(a) - rankOf(b))
-    .map((risk) => {
+    .map((risk) => ({ ...risk, risk, rank: worstRank(findingsByPlace(risk, guidelines).flat(), risk) }))
+    .sort((a, b) => compareUrgency(a, b) || compareRisks(a, b) || a.id.localeCompare(b.id, 'en'))
+    .map(({ risk }) => {
       const sites = failingSites(risk, guidelines);
       let index = fixed.findIndex((lines) => lines[0] === lineKey(risk.at) && sites.every((site) => lines.includes(lineKey(site))));
       if (index < 0 && fixed.length < MAX_FIXES && risk.severity !== 'low') index = fixed.push(sites.map(lineKey)) - 1;

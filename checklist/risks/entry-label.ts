@@ -55,7 +55,7 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
   const candidates = [
     CRON_EXPRESSION.test(own) ? undefined : own,
     lambda?.name,
-    (isExported || registeredAt) && given === '' ? name : undefined,
+    (isExported || registeredAt) && given === '' && !HTTP_METHOD.test(name) ? name : undefined,
     by === 'request' || GENERIC_NAME.test(handlerName ?? '') ? undefined : handlerName,
     moduleName(location.path),
   ];

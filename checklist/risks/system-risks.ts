@@ -1,4 +1,5 @@
 /** Groups the failing evidence of all items into distinct risks, and scores them. */
+import { compareUrgency } from '../../rules/ranking.ts';
 import { adviceOf } from '../../src/base/advice.ts';
 import type { AddressFinder } from '../answers/covers.ts';
 import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
@@ -42,6 +43,7 @@ function riskOf(id: string, kind: RiskKind, sites: readonly RiskSite[], items: r
     })
     .sort(
       (a, b) =>
+        compareUrgency(a, b) ||
         compareRisks(a, b) ||
         b.entries.length - a.entries.length ||
         Number(peerLabel(a.peer) === undefined) - Number(peerLabel(b.peer) === undefined) ||

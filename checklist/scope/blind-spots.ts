@@ -98,7 +98,7 @@ function widelyUnresolved(imports: SystemModel['unknownImports']): readonly Gap[
   const others = groups.length > names.length ? [`${groups.length - names.length} more`] : [];
   const list = new Intl.ListFormat('en-GB').format([...names, ...others]);
   const reason = `${files} files import code that was not found, so calls through it are missed: ${list}.`;
-  return [{ path: first.path, line: first.start.line, kind: MANY_UNRESOLVED_IMPORTS, reason, hides: ['calls'] }];
+  return [{ path: first.path, line: first.start.line, kind: MANY_UNRESOLVED_IMPORTS, reason, files, hides: ['calls'] }];
 }
 
 /** The analysis keeps only a few examples, so the first of each service is added. */
@@ -144,24 +144,24 @@ function unreachedCode({ unreached, services }: SystemModel, only: ServiceModel 
     const reason = `There are ${contents} in ${subject}, but it is not known which service runs them. The rules still judge the code.`;
     const checks = holds.flatMap((kind) => NEEDS_SERVICE[kind]);
     const remedy = 'List the entry file that runs this code in the `services` setting.';
-    return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, remedy, hides: [], checks };
+    return { path: own[0]?.path ?? directory, kind: 'unreached code', reason, files: own.length, remedy, hides: [], checks };
   });
 }
 
 /** Code that has the shape of routes; or else a server without any, since a service creates one in order to answer requests. */
-function missingRoutes({ name, kind, servers: [server], entries, unrecognisedRoutes }: ServiceModel): readonly Gap[] {
-  const gapAt = ({ path, start }: Location, reason: string): readonly Gap[] => [
-    { path, line: start.line, kind: 'routes not found', reason, hides: [], checks: NEEDS_SERVICE['entry point'] },
+function missingRoutes({ name, kind, files: loaded, servers: [server], entries, unrecognisedRoutes }: ServiceModel): readonly Gap[] {
+  const gapAt = ({ path, start }: Location, reason: string, files: number): readonly Gap[] => [
+    { path, line: start.line, kind: 'routes not found', reason, files, hides: [], checks: NEEDS_SERVICE['entry point'] },
   ];
   const [first, ...others] = unrecognisedRoutes;
   if (first !== undefined) {
     const subject =
       others.length === 0 ? '1 registration looks like a route, but was' : `${others.length + 1} registrations look like routes, but were`;
-    return gapAt(first, `In ${name}, ${subject} not recognised.`);
+    return gapAt(first, `In ${name}, ${subject} not recognised.`, new Set(unrecognisedRoutes.map(({ path }) => path)).size);
   }
   const hasRoute = entries.some(({ by, isMiddleware }) => by === 'request' && !isMiddleware);
   if (server === undefined || hasRoute || kind === 'unassigned') return [];
-  return gapAt(server.location, `${name} creates a server with ${server.framework}, but none of its routes was found.`);
+  return gapAt(server.location, `${name} creates a server with ${server.framework}, but none of its routes was found.`, loaded.size);
 }
 
 /** Whether a path is in the directory of a service, and not in that of a service nested in it. */
@@ -232,7 +232,7 @@ export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]):
   const ids = judged.filter(({ verdict, sites }) => verdict === 'partial' && sites.unknown === 0).map(({ id }) => id);
   const blocked = guidelines.flatMap(({ items }) => items).filter(({ id }) => ids.includes(id));
   return gaps.map((gap) => {
-    const { path, line, kind, name, remedy } = gap;
+    const { path, line, kind, name, remedy, files = 1 } = gap;
     const reason = name === undefined || remedy === undefined ? gap.reason : `${gap.reason} To describe it, run: fallacies explain ${name}`;
     return {
       path,
@@ -240,6 +240,7 @@ export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]):
       kind,
       reason,
       ...(name !== undefined && { package: name }),
+      ...(files > 1 && { files }),
       blocks: blocked.filter((item) => gapsAffecting(item, [gap]).length > 0).map(({ id }) => id),
     };
   });

@@ -44,6 +44,7 @@ export function unknownPackages({ unknownImports }: SystemModel, only: ServiceMo
       line: location.start.line,
       kind: `unknown ${noun} package`,
       name,
+      files: new Set(inScope.flatMap((one) => (one.name === name ? one.location.path : []))).size,
       reason: `${name} looks like a ${noun} package and is not in the catalog, so its ${what} may be missed.`,
       ...(isUnjudged && { remedy: `Run \`fallacies explain ${name}\` and add its draft to \`clients\` in the settings.` }),
       hides,

@@ -2,7 +2,7 @@
 import type { Location, Note, RetryConstruct, WebhookSite } from '../../src/link/program-facts.ts';
 import { breaks, type SiteVerdict } from '../define-rule.ts';
 import { retryNotes } from '../retry-notes.ts';
-import { judgeWebhook } from '../webhooks.ts';
+import { judgeWebhook, paymentClause } from '../webhooks.ts';
 
 type MessageId = 'webhook' | 'webhookD1' | 'movesValue' | 'overlap';
 
@@ -50,7 +50,7 @@ export function judgeDeliveries(
     return breaks(
       location,
       lookup === undefined ? 'movesValue' : 'overlap',
-      { sender, callee, event, target, place, moves: VERBS[kind][0], move: VERBS[kind][1] },
+      { sender, callee, event, target, place, alsoPays: paymentClause(site.alsoPays), moves: VERBS[kind][0], move: VERBS[kind][1] },
       {
         notes,
         cause: write,

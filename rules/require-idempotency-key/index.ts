@@ -76,22 +76,22 @@ export default defineRule<Options, MessageId>({
       fix: cures.idempotencyKey.fix,
     },
     webhook: {
-      what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
+      what: '`{callee}` runs again whenever the {sender} webhook is redelivered{alsoPays}.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.fix,
     },
     webhookD1: {
-      what: '`{callee}` runs again whenever the {sender} webhook is redelivered.',
+      what: '`{callee}` runs again whenever the {sender} webhook is redelivered{alsoPays}.',
       why: 'A slow or failed response makes a sender repeat the event, and nothing here detects the duplicate.',
       fix: cures.deduplication.fix,
     },
     movesValue: {
-      what: 'A redelivered {event} {moves} `{target}` again{place}.',
+      what: 'A redelivered {event} {moves} `{target}` again{place}{alsoPays}.',
       why: 'A timeout, failure or crash makes the sender repeat it, and nothing here rejects the duplicate.',
       fix: cures.deduplication.fix,
     },
     overlap: {
-      what: 'Two deliveries of one {event} can both {move} `{target}`{place}.',
+      what: 'Two deliveries of one {event} can both {move} `{target}`{place}{alsoPays}.',
       why: 'If they overlap, both pass the lookup before either has recorded its work.',
       fix: cures.deduplication.fix,
     },

@@ -1,3 +1,4 @@
+import { withFileIfMethod } from '../base/handler-name.ts';
 import type { Artefacts } from '../../checklist/index.ts';
 import { record } from '../base/recording.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
@@ -58,7 +59,8 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     }),
     functions: record((path: string, line: number, column: number) => {
       const source = provenance?.world.sources.file(path);
-      return source && functionAt(source, line, column);
+      const found = source && functionAt(source, line, column);
+      return found && { ...found, name: withFileIfMethod(found.name, path) };
     }),
     ...(provenance && { run: { paths: provenance.options.paths ?? [], rules: rulesByFile(provenance) } }),
     notes: undeployedServices(system?.services ?? [], manifests),

@@ -173,9 +173,9 @@ describe('the problems', () => {
     expect(await problemsIn(`${code}process.on('SIGTERM', () => process.exit(0));`)).toEqual(['no-drain']);
   });
 
-  it('puts a timeout before a lost update of the same severity', async () => {
+  it('puts the lost update of a balance before a timeout of the same severity', async () => {
     const update = `const { rows } = await db.query('SELECT balance FROM accounts WHERE id = $1', [req.body.id]);
       await db.query('UPDATE accounts SET balance = $1 WHERE id = $2', [rows[0].balance + 1, req.body.id]);`;
-    expect(await problemsIn(handler('credit', update) + handler('sync', FETCH))).toEqual(['no-timeout', 'lost-update']);
+    expect(await problemsIn(handler('credit', update) + handler('sync', FETCH))).toEqual(['lost-update', 'no-timeout']);
   });
 });

@@ -30,6 +30,8 @@ export interface WebhookSite {
   readonly repeats?: RepeatedWrite | undefined;
   /** `repeats` in words. */
   readonly write?: string | undefined;
+  /** A payment behind the same call that may be repeated too, if `repeats` is another write. */
+  readonly alsoPays?: RepeatedWrite | undefined;
   /** Set if it moves a value with no atomic guard. */
   readonly value?: RepeatedValue;
   /** It writes to Cloudflare D1, whose only transaction is a batch. */

@@ -1,4 +1,5 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
+import { withFileIfMethod } from '../../base/handler-name.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { enclosing, isInCatch, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
@@ -35,7 +36,7 @@ export function describeWrite(reached: ReachedEffect): string {
   // An unresolved table is known by its `path:offset`, which tells a reader nothing.
   if (table?.includes(':') === false && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
   const [host] = functionNames(reached);
-  return host === undefined ? call : `${call} in \`${host}\``;
+  return host === undefined ? call : `${call} in \`${withFileIfMethod(host, reached.effect.ref.unit.path)}\``;
 }
 
 function kindOf(program: Program, reached: ReachedEffect, repeated: readonly CallRef[], names?: Names): RepeatedWrite['kind'] {

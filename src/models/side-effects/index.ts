@@ -47,7 +47,7 @@ export {
   keyIsOnlyRecordId,
   passesIdempotencyField,
 } from './idempotency/idempotency.ts';
-export { columnsOfNewRow } from './idempotency/new-row.ts';
+export { columnsOfNewRow, knownColumns, mayFillMore } from './idempotency/new-row.ts';
 export { isRejectedAsDuplicate, mayIdentifyEvent } from './idempotency/rejected-insert.ts';
 export { mayReplaceDeletedRows } from './idempotency/replaced-rows.ts';
 export { acceptsDuplicate, insertedColumns, recordedIds } from './idempotency/row-key.ts';

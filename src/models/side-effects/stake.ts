@@ -1,7 +1,7 @@
 /** What a write puts at stake. Severities, ranks and the review all ask here. */
-import { LOG_TABLE, NOTIFICATION_NAME, tokenise } from '../../link/heuristics/index.ts';
+import { LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/index.ts';
+import { calleeText, type Program } from '../../link/values/index.ts';
 import { moneyInNames } from '../money/index.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
 import { namesNotice, namesSideEffect } from './requests/effect-names.ts';
@@ -36,6 +36,8 @@ export function stakeOf(program: Program, reached: ReachedEffect, names = functi
     return operation === 'insert' ? 'creation' : 'other';
   }
   const adds = operation === 'insert' || (operation === 'send' && isNonIdempotent(program, ref, callee, names));
+  // A new subscription bills its customer.
+  if (adds && purpose === 'payments' && SUBSCRIPTION_LIST.test(calleeText(ref.unit, ref.call).split('.').at(-2) ?? '')) return 'payment';
   // The innermost label decides: `chargeCard` may call `sendReceipt`.
   for (const label of labelsOf(program, ref, callee, names)) {
     if (namesNotice(label)) return 'message';

@@ -13,6 +13,7 @@ import {
 import { isStore } from '../updates/index.ts';
 import { mayBothRun } from './both-run.ts';
 import { mayShareTransaction } from './common-transaction.ts';
+import { seedsDefaultRow } from './default-rows.ts';
 import { quoted, serviceShown } from './names.ts';
 import { partsOf } from './parts.ts';
 import { compareImportance } from './rank.ts';
@@ -43,7 +44,9 @@ function rowOf(program: Program, host: Host): Row | undefined {
   if (host.calls.size < 2) return undefined;
   const steps = host.steps().filter((step) => mayWrite(program, step) && !runsOnFailure(step));
   if (steps[0]?.site.call === steps.at(-1)?.site.call) return undefined;
-  const written = steps.flatMap((step) => writeOf(program, step) ?? []);
+  const written = steps
+    .filter(({ effect }) => !seedsDefaultRow(program, effect, host.steps()))
+    .flatMap((step) => writeOf(program, step) ?? []);
   const all = mostImportant(written);
   const pairs = all.flatMap((first, index) => all.slice(index + 1).flatMap((second) => pairOf(host, first, second) ?? []));
   program.effort.step(pairs.length);

@@ -1,4 +1,5 @@
 /** The functions that get a row, and whether each serves requests or jobs. */
+import { withFileIfMethod } from '../../base/handler-name.ts';
 import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { functionAndParents, type CallEvent, type FileUnit, type FunctionFacts, type FunctionId } from '../../link/ir/index.ts';
@@ -116,7 +117,7 @@ export function servedCode(program: Program, units: readonly FileUnit[], contain
         unit,
         fn,
         get name(): string {
-          return (name ??= functionShown(unit, fn, entry && asMounted(program, unit, entry)));
+          return (name ??= withFileIfMethod(functionShown(unit, fn, entry && asMounted(program, unit, entry)), unit.path));
         },
         ownName: functionShown(unit, fn, entry),
         calls,

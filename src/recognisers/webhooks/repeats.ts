@@ -56,9 +56,12 @@ function namingWorst(site: WebhookSite, others: readonly WebhookSite[]): Webhook
   const alike = others.filter(({ outcome }) => outcome.kind === kind);
   const worst = mostHarmful(alike) ?? site;
   if (kind === 'suspect') return { ...site, repeats: worst.repeats, write: worst.write };
-  if (kind !== 'unsafe' || site.value !== undefined) return site;
+  if (kind !== 'unsafe') return site;
   // The named write sets the severity, which a message must not lower.
-  return mostHarmful(alike.filter(({ repeats }) => !['bulk', 'message', 'incidental'].includes(repeats?.kind ?? ''))) ?? worst;
+  const severe = alike.filter(({ repeats }) => !['bulk', 'message', 'incidental'].includes(repeats?.kind ?? ''));
+  const named = site.value === undefined ? (mostHarmful(severe) ?? worst) : site;
+  const payment = others.find(({ outcome, repeats }) => repeats?.kind === 'payment' && ['unsafe', 'suspect'].includes(outcome.kind));
+  return payment === undefined || named.repeats?.kind === 'payment' ? named : { ...named, alsoPays: payment.repeats };
 }
 
 function repeatsOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {

@@ -14,16 +14,28 @@ const VISIBLE_GAPS = 2;
 export const LIMITS =
   'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
 
+/** A gap in the project's own code reaches the top of the page at this size. */
+const MANY_FILES = 10;
+/** By kind of gap. Each completes "calls through 12 files …". */
+const UNFOLLOWED_FILES: ReadonlyMap<string, string> = new Map([
+  ['unreached code', 'that no known route or job loads'],
+  ['routes not found', 'whose routes were not recognised'],
+  [MANY_UNRESOLVED_IMPORTS, 'whose imports were not found'],
+]);
+
 function isAt({ at }: ServiceDependency, spot: BlindSpot): boolean {
   return at.some(({ path, line }) => path === spot.path && line === spot.line);
 }
 
-/** The stores, queues, payment providers and unknown client packages whose calls were not followed, by their names in markup. */
+/** The code, stores, queues, payment providers and client packages whose calls were not followed, by their names in markup. The largest first. */
 function mainGaps(
   { blindSpots = [], serviceDependencies = [] }: Review,
   { text, code }: Markup,
 ): readonly (readonly [string, readonly [BlindSpot, ...BlindSpot[]]])[] {
   const nameOf = (spot: BlindSpot): string => {
+    const { files = 1 } = spot;
+    const which = UNFOLLOWED_FILES.get(spot.kind);
+    if (which !== undefined && files >= MANY_FILES) return `${count(files, 'file')} ${which}`;
     if (CLIENT_PACKAGES.has(spot.kind)) return spot.package === undefined ? '' : code(spot.package);
     const dependency = serviceDependencies.find(
       (one) =>
@@ -36,7 +48,8 @@ function mainGaps(
     const isFollowed = sharers.some(({ calls }) => calls === 0) && sharers.some(({ calls }) => calls > 0);
     return dependency && !isFollowed ? text(`a client of ${dependency.peer}`) : '';
   };
-  return [...groupBy(blindSpots, nameOf)].filter(([name]) => name !== '');
+  const largestFirst = blindSpots.toSorted((a, b) => (b.files ?? 1) - (a.files ?? 1));
+  return [...groupBy(largestFirst, nameOf)].filter(([name]) => name !== '');
 }
 
 /** For the top of the page. What it names is not listed again at the end. Empty if there is nothing. */
