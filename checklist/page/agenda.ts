@@ -1,6 +1,6 @@
 /** "Start here": the top of the open work, and the places where money moves. */
 import type { Hotspot } from '../../rules/finding.ts';
-import { paysWithoutKey } from '../../rules/meeting-order.ts';
+import { consequenceOf, paysWithoutKey } from '../../rules/meeting-order.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
@@ -19,7 +19,7 @@ interface WorkTopic extends Pick<PageProblem, 'places'> {
   readonly isSerious: boolean;
 }
 
-/** Money moves in the functions `withMoney`. Several facts meet in the `busy` ones, which only fill a short list, after the lesser work. */
+/** Money moves in the functions `withMoney`. A short list is filled with work that may run twice or never, the lesser work, and the `busy` functions. */
 export function pageAgenda(review: Review, withMoney: readonly StartingPoint[], busy: readonly StartingPoint[]): readonly AgendaEntry[] {
   const open = openPlaces(review);
   const groups = byWorstLine(workTopics(review));
@@ -39,7 +39,10 @@ export function pageAgenda(review: Review, withMoney: readonly StartingPoint[], 
   const money = [...byLine.values()]
     .map(([first, ...others]) => entryOf(first, [...first.also, ...others.flatMap((other) => [other, ...other.also])]))
     .slice(0, MAX_PLACES);
-  const all = [...entries.toSpliced(serious, 0, ...money), ...functionEntries(review, busy, open)];
+  const repeated = hotspotEntries(review, open, (hotspot) => consequenceOf(hotspot) !== undefined).filter(
+    ({ at }) => !byLine.has(lineKey(at)),
+  );
+  const all = [...entries.toSpliced(serious, 0, ...money, ...repeated), ...functionEntries(review, busy, open)];
   return all.slice(0, Math.max(MIN_ENTRIES, serious + money.length));
 }
 

@@ -93,3 +93,8 @@ it('names the largest blind spot first, and a handler by its file', async () => 
   expect(toMarkdown(review)).toContain('**Not followed:** calls through 12 files that no known route or job loads');
   expect(pairsOf(review)[0]).toContain('`POST (routers/shop/pay0.js)`');
 });
+
+it('adds the file to a route that has no path of its own', async () => {
+  const review = await reviewOf(shop(route('', `${CHARGE}\nawait prisma.receipt.create({ data: { id: made.id } });`)));
+  expect(pairsOf(review)[0]).toContain('`POST / (main.js)`');
+});

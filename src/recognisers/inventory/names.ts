@@ -29,7 +29,8 @@ export function asMounted(program: Program, unit: FileUnit, entry: Entry): Entry
 export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | undefined): string {
   const isInPlace = entry !== undefined && (entry.call === undefined || contains(entry.span, fn.span));
   const [path] = isInPlace ? entry.paths : [];
-  const route = path === undefined ? undefined : `${(entry?.method ?? entry?.what)?.toUpperCase() ?? ''} ${path}`;
+  const method = entry?.method ?? entry?.what ?? '';
+  const route = path === undefined || isModuleItself(method) ? path : `${method.toUpperCase()} ${path}`;
   const own = isModuleItself(fn.name) ? undefined : fn.name;
   if (own !== undefined && isInPlace && entry.call === undefined && fn.class === undefined) return route ?? asCode(own);
   const owner = fn.class === undefined ? '' : enclosingClassName(unit, fn.id);
