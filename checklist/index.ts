@@ -5,7 +5,7 @@ export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';
 /** @internal */
-export { guidelineOfAddedRisk, itemOfPlace } from './answers/item-of-place.ts';
+export { guidelineOfAddedRisk, itemOfPlace, withGuideline } from './answers/item-of-place.ts';
 export { newlyClosedRisks, listRisks, type RiskListing } from './answers/listed-risks.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';
@@ -25,7 +25,7 @@ export type * from './model/review.ts';
 export { countSeverities, reaches, severities } from './model/severity.ts';
 export { namesFingerprint, printedId, shortId } from './model/short-id.ts';
 /** @internal */
-export { listedAfter, listedOn } from './page/listed.ts';
+export { listedAfter, listedOn, type MeetingRisks } from './page/listed.ts';
 export { groupByFix } from './risks/group-by-fix.ts';
 export { isReviewerRisk, rankedRisks } from './risks/risk-order.ts';
 export { groupByCause, type Cause } from './risks/root-cause.ts';

@@ -40,7 +40,10 @@ export function guidelineOfAddedRisk(id: string): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
-export function withGuideline(risk: ReviewerRisk, { hotspotAnswers = [], pageQuestions = [] }: Review): ReviewerRisk {
+export function withGuideline<Risk extends Pick<ReviewerRisk, 'id' | 'items' | 'guideline'>>(
+  risk: Risk,
+  { hotspotAnswers = [], pageQuestions = [] }: Review,
+): Risk {
   if (risk.items.length > 0) return risk;
   const covered = hotspotAnswers.filter((given) => (given.risk ?? shortId(given.fingerprint)) === risk.id).flatMap(fingerprintsOf);
   const question = pageQuestions.find(({ places }) => places.some(({ id }) => covered.includes(id)));

@@ -1,4 +1,5 @@
 /** Joins stored reviews. It judges nothing again, except whether an acceptance has expired or work is overdue. */
+import { assignmentOf } from '../answers/assignment.ts';
 import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
 import { placeOf } from '../model/place.ts';
 import type { Review } from '../model/review.ts';
@@ -6,12 +7,14 @@ import { withContradictions } from '../page/index.ts';
 import { openWorkOf } from '../page/open-work.ts';
 import { rankedRisks } from '../risks/risk-order.ts';
 import { countEvidence } from '../verdicts/evidence-counts.ts';
+import { withExpiredAcceptances } from './expired-acceptances.ts';
 import { joinRepeated } from './join-repeated.ts';
 import { mergedConclusions } from './merged-conclusions.ts';
 import type {
   Acceptance,
   Attributed,
   Dismissal,
+  FinishedWork,
   MergedAction,
   MergedReport,
   MergedReview,
@@ -30,7 +33,7 @@ const DAY_MS = 86_400_000;
 export function mergeReviews(stored: readonly StoredReport[], options: MergeOptions): MergedReview {
   const distinct = distinguishRepositories(stored);
   rejectOverlap(distinct);
-  const reports = labelled(distinct).sort((a, b) => (a.label < b.label ? -1 : 1));
+  const reports = labelled(distinct, options.date).sort((a, b) => (a.label < b.label ? -1 : 1));
   const expiring = reports
     .flatMap((report) => acceptances(report, options.date))
     .filter(({ daysLeft }) => daysLeft <= options.expiringWithin)
@@ -49,6 +52,7 @@ export function mergeReviews(stored: readonly StoredReport[], options: MergeOpti
     })),
     risks,
     actions: joinWithinScope(reports.flatMap((report) => actionsOf(report, options.date))).sort(compareDueDates),
+    finished: joinWithinScope(reports.flatMap(finishedWork)),
     dismissed: joinWithinScope(reports.flatMap(dismissals)),
     shared: sharedDependencies(reports),
     expiring: joinRepeated(expiring, ({ what, expires }) => `${what} ${expires}`),
@@ -64,14 +68,15 @@ function joinWithinScope<T extends Attributed & { readonly id: string }>(entries
   return [...joinRepeated([...services.keys()], (entry) => JSON.stringify([entry.id, services.get(entry)]))];
 }
 
-function labelled(stored: readonly StoredReport[]): MergedReport[] {
+function labelled(stored: readonly StoredReport[], date: string): MergedReport[] {
   const repositories = new Set(stored.map(({ review }) => review.repository.name));
-  return stored.map(({ review }) => {
+  return stored.map((report) => {
+    const review = withOpenWork(report.review, date);
     const prefix = repositories.size > 1 ? `${review.repository.name}: ` : '';
     const name = review.service === undefined ? review.repository.name : prefix + review.service;
     const paths = reviewedPaths(review);
     return {
-      review: withOpenWork(review),
+      review,
       prefix,
       label: paths.length === 0 ? name : `${name} (${paths.join(', ')})`,
       ...standingOf(review),
@@ -80,8 +85,8 @@ function labelled(stored: readonly StoredReport[]): MergedReport[] {
 }
 
 /** Reports of earlier releases lack the list, and what contradicts a rating. */
-function withOpenWork(stored: Review): Review {
-  const review = { ...stored, reviewerRisks: storedReviewerRisks(stored) };
+function withOpenWork(stored: Review, date: string): Review {
+  const review = withExpiredAcceptances({ ...stored, reviewerRisks: storedReviewerRisks(stored) }, date);
   return {
     ...review,
     guidelines: review.guidelines.map((guideline) => withContradictions(guideline, review)),
@@ -105,6 +110,13 @@ function actionsOf(report: MergedReport, date: string): readonly Scoped<MergedAc
 
 function compareDueDates({ due: a }: MergedAction, { due: b }: MergedAction): number {
   return a === undefined || b === undefined ? Number(a === undefined) - Number(b === undefined) : a.localeCompare(b);
+}
+
+function finishedWork({ label, review: { repository, triage = [] } }: MergedReport): readonly Scoped<FinishedWork>[] {
+  return triage.flatMap((entry): Scoped<FinishedWork>[] => {
+    const { id, at, noLongerFound, service } = entry;
+    return noLongerFound ? [[{ id, at, title: noLongerFound.title, ...assignmentOf(entry), repository, subjects: [label] }, service]] : [];
+  });
 }
 
 function dismissals({ label, review: { repository, triage = [] } }: MergedReport): readonly Scoped<Dismissal>[] {

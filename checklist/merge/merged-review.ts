@@ -89,6 +89,11 @@ export interface Dismissal extends Attributed {
   readonly reason: string;
 }
 
+export interface FinishedWork extends Attributed, Assignment {
+  readonly id: string;
+  readonly title: string;
+}
+
 /** A peer that at least two services name. */
 export interface SharedDependency {
   readonly peer: string;
@@ -134,6 +139,8 @@ export interface MergedReview extends MergeOptions, MergedConclusions {
   readonly risks: readonly MergedRisk[];
   /** The earliest first, then those without a date. */
   readonly actions: readonly MergedAction[];
+  /** What was assigned, and is no longer found. */
+  readonly finished?: readonly FinishedWork[];
   readonly dismissed: readonly Dismissal[];
   readonly shared: readonly SharedDependency[];
   /** The earliest first. */

@@ -60,6 +60,16 @@ export interface SinceMeeting {
   readonly problems: readonly ProblemSince[];
   /** In the order of the page. */
   readonly places: readonly PlaceSince[];
+  /** Without drafts. Absent if there are none. */
+  readonly risks?: readonly RiskSince[];
+  /** An earlier release stored the outcome without its risks, so other open risks may have reopened too. */
+  readonly risksUnknown?: true;
+}
+
+/** An entry of `Review.reviewerRisks`. `text` is its title. It is also `reopened` if it was fixed, or if an acceptance has ended since. */
+export interface RiskSince extends CodeSince {
+  readonly id: string;
+  readonly severity: Severity;
 }
 
 export interface CodeSince {

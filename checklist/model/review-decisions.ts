@@ -94,6 +94,8 @@ export interface ReviewedTriage extends TriageEntry {
   readonly status: 'applied' | 'proposed' | 'stale' | 'orphaned' | 'out-of-scope';
   /** Absent if it is orphaned or out of scope. */
   readonly target?: TriageTarget;
+  /** Of an orphaned entry that assigned a problem or finding which the rules no longer report. It has no `problem`. */
+  readonly noLongerFound?: { readonly title: string };
   /** One sentence for an entry that needs attention. */
   readonly problem?: string;
 }

@@ -14,9 +14,9 @@ const TOKEN = new RegExp(`[\\w-]{${TOKEN_LENGTH}}`, 'g');
 const FORMAT = new RegExp(`^v1\\.((?:${TOKEN.source})*)\\.((?:${TOKEN.source})*)$`);
 
 export interface Listed {
-  /** The places of problems, and the open places of questions. Like places of a problem repeat a token. */
+  /** The places of problems, the open places of questions, and the open risks. Like places of a problem repeat a token. */
   readonly open: readonly string[];
-  /** Those that were answered, dismissed or accepted. */
+  /** Those that were answered, dismissed, accepted or closed. */
   readonly answered: readonly string[];
 }
 
@@ -28,11 +28,27 @@ export interface MeetingAnswers {
   readonly dismissals: readonly Pick<TriageEntry, 'id' | 'places'>[];
   /** The ids of the entries of `triage` that were replaced or removed. What they dismissed is open, unless `dismissals` has it. */
   readonly replaced?: readonly string[];
+  readonly risks?: MeetingRisks;
+}
+
+/** Ids of reviewers' risks. */
+export interface MeetingRisks {
+  readonly opened: readonly string[];
+  readonly closed: readonly string[];
+  /** The open ones that the chair recorded, perhaps after the page was made. */
+  readonly own: readonly string[];
 }
 
 function tokenOf(...identity: readonly string[]): string {
   return hash('sha256', identity.join('\n'), 'base64url').slice(0, TOKEN_LENGTH);
 }
+
+export function riskToken(id: string): string {
+  return tokenOf('recorded risk', id);
+}
+
+/** Among the open tokens, it says that the list includes risks. Those of 0.11.0 and earlier do not. */
+export const LISTS_RISKS: string = riskToken('');
 
 /** One for the place, and one for each of its members. */
 export function placeTokens({ id, members = [] }: Pick<QuestionPlace, 'id' | 'members'>): readonly string[] {
@@ -57,9 +73,19 @@ function listedIn(review: Review): Listed {
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .filter(({ verdict, risk }) => verdict === 'accepted' && risk !== undefined);
   const acceptedOnce = [...groupBy(accepted, (site) => `${siteToken(site)} ${placeKey(site)}`).values()].map(([first]) => first);
+  const { reviewerRisks = [], closedRisks = [] } = review;
   return {
-    open: [...problemSites(review).map(siteToken), ...places.filter(({ state }) => state === 'open').flatMap(placeTokens)],
-    answered: [...acceptedOnce.map(siteToken), ...places.filter(({ state }) => state !== 'open').flatMap(placeTokens)],
+    open: [
+      LISTS_RISKS,
+      ...reviewerRisks.map(({ id }) => riskToken(id)),
+      ...problemSites(review).map(siteToken),
+      ...places.filter(({ state }) => state === 'open').flatMap(placeTokens),
+    ],
+    answered: [
+      ...closedRisks.map(({ id }) => riskToken(id)),
+      ...acceptedOnce.map(siteToken),
+      ...places.filter(({ state }) => state !== 'open').flatMap(placeTokens),
+    ],
   };
 }
 
@@ -75,7 +101,7 @@ export function readListed(text: string | undefined): Listed | undefined {
     : { open: open.match(TOKEN) ?? [], answered: answered.match(TOKEN) ?? [] };
 }
 
-/** The problems and places of a review, in one line that is never empty. */
+/** The problems, places and risks of a review, in one line that is never empty. */
 export function listedOn(review: Review): string {
   return encoded(listedIn(review));
 }
@@ -90,16 +116,22 @@ export function listedAfter(text: string, review: Review | undefined, given: Mee
   const now = review ? listedIn(review) : { open: [], answered: [] };
   const dismissed = (review ? problemSites(review) : []).filter((site) => given.dismissals.some((entry) => namesSite(entry, site)));
   const tokensOf = (ids: readonly string[]): readonly string[] => ids.map((id) => tokenOf(id));
-  const settled = [...tokensOf(given.answered), ...dismissed.map(siteToken)];
+  const { opened = [], closed = [], own = [] } = given.risks ?? {};
+  const raised = new Set([...opened.map(riskToken), ...own.map(riskToken).filter((token) => !before.answered.includes(token))]);
+  const settled = [...tokensOf(given.answered), ...closed.map(riskToken), ...dismissed.map(siteToken)];
   const undone = (review?.guidelines ?? [])
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .filter((site) => given.replaced?.includes(site.dismissedBy ?? '') && !given.dismissals.some((entry) => namesSite(entry, site)));
   const reopened = [...groupBy(undone, (site) => `${siteToken(site)} ${placeKey(site)}`).values()].map(([first]) => siteToken(first));
   const takenBack = [...new Set(tokensOf(given.withdrawn).filter((token) => !settled.includes(token))), ...reopened];
-  const withdrawn = new Set(takenBack);
+  const withdrawn = new Set([...takenBack, ...raised]);
   const settledEarlier = now.answered.filter((token) => !now.open.includes(token));
   const answered = [...settled, ...settledEarlier.filter((token) => !withdrawn.has(token))];
-  const open = [...before.open, ...takenBack.filter((token) => before.answered.includes(token))];
+  const open = [
+    ...before.open.filter((token) => !raised.has(token)),
+    ...raised,
+    ...takenBack.filter((token) => before.answered.includes(token)),
+  ];
   // Each answer takes one token, since like places share theirs.
   for (const token of answered) if (open.includes(token)) open.splice(open.indexOf(token), 1);
   return encoded({ open, answered: [...before.answered.filter((token) => !withdrawn.has(token)), ...answered] });

@@ -1,8 +1,8 @@
-/** The problems and places that are new or reopened since the outcome was signed. */
+/** The problems, places and risks that are new or reopened since the outcome was signed. */
 import { groupBy } from '../../src/base/group-by.ts';
 import { placeOf } from '../model/place.ts';
-import type { PlaceSince, ProblemSince, Review, SinceMeeting } from '../model/review.ts';
-import { placeTokens, readListed, siteToken } from './listed.ts';
+import type { PlaceSince, ProblemSince, Review, RiskSince, SinceMeeting } from '../model/review.ts';
+import { LISTS_RISKS, placeTokens, readListed, riskToken, siteToken, type Listed } from './listed.ts';
 import { distinctRows, findingsByPlace } from './problems.ts';
 
 /** Undefined if the outcome does not say what was listed. */
@@ -35,5 +35,21 @@ export function sinceMeeting(review: Review, stored: string | undefined): SinceM
       return unlisted.length > 0 ? { id: place.id, guideline, question, at: place.at, text: place.text, ...markOf(unlisted) } : [];
     }),
   );
-  return { problems, places };
+  return { problems, places, ...risksSince(review, listed) };
+}
+
+/** Where the list has no risks, only the end of an acceptance can be told. */
+function risksSince(
+  { reviewerRisks = [], conclusion, date }: Review,
+  { open, answered }: Listed,
+): Pick<SinceMeeting, 'risks' | 'risksUnknown'> {
+  const signed = conclusion?.meeting?.on ?? date;
+  const listsRisks = open.includes(LISTS_RISKS);
+  const confirmed = reviewerRisks.filter(({ proposed }) => !proposed);
+  const risks = confirmed.flatMap(({ id, what, severity, at, expiredAcceptance }): RiskSince | [] => {
+    const risk = { id, text: what, severity, at };
+    if ((expiredAcceptance?.expires ?? '') >= signed || answered.includes(riskToken(id))) return { ...risk, reopened: true };
+    return listsRisks && !open.includes(riskToken(id)) ? risk : [];
+  });
+  return { ...(risks.length > 0 && { risks }), ...(!listsRisks && risks.length < confirmed.length && { risksUnknown: true }) };
 }

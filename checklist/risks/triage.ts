@@ -1,9 +1,10 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
 import { whatOf } from '../../rules/message-parts.ts';
-import { assignmentOf } from '../answers/assignment.ts';
-import { missingPlace, whyStale } from '../answers/cited-code.ts';
+import { assignmentOf, isAssigned } from '../answers/assignment.ts';
+import { citationsOf, missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';
 import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
+import { riskKinds } from '../guidelines/risk-kinds.ts';
 import { placeOf } from '../model/place.ts';
 import type { AnswersFile, Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
@@ -31,9 +32,21 @@ export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], re
       return entry.proposed ? { ...entry, status: 'orphaned', problem } : { ...entry, target, ...outcomeOf(entry), problem };
     }
     if (entry.service === undefined ? reviewed.isPartial : reviewed.hasPaths) return { ...entry, status: 'out-of-scope' };
+    const title = ofRisk.length === 0 ? finishedTitle(entry, reviewed) : undefined;
+    if (title !== undefined) return { ...entry, status: 'orphaned', noLongerFound: { title } };
     const reason = ofRisk.length > 0 ? 'cites no place of that risk' : 'matches no risk or finding of the analysis; it may be fixed';
     return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} ${reason}.` };
   });
+}
+
+/** What an entry without a target had assigned. Undefined if its id may be mistyped, or an edit may only have changed the fingerprint. */
+function finishedTitle(entry: TriageEntry, { findings }: Reviewed): string | undefined {
+  if (!isAssigned(entry) || entry.proposed || entry.dismissed !== undefined) return undefined;
+  const kind = Object.entries(riskKinds).find(([id]) => id === entry.id)?.[1];
+  if (kind) return kind.title;
+  const [cited] = citationsOf(entry);
+  if (cited === undefined || findings.some(({ location }) => coversPlace(entry, placeOf(location)))) return undefined;
+  return `Finding ${printedId(entry.id)} in ${cited.path}`;
 }
 
 /** An owner takes the whole risk. The lines of a stale dismissal or cover are out of date, so they select nothing. */

@@ -1,8 +1,8 @@
 /** The work that a review calls for, with owners and due dates. */
-import { assignmentOf } from '../answers/assignment.ts';
+import { assignmentOf, isAssigned } from '../answers/assignment.ts';
 import { isDismissal } from '../answers/dismissals.ts';
 import { compareText } from '../model/place.ts';
-import type { Action, Assignment, RankedRisk, ReviewedAnswer, ReviewedHotspotAnswer, ReviewedTriage } from '../model/review.ts';
+import type { Action, RankedRisk, ReviewedAnswer, ReviewedHotspotAnswer, ReviewedTriage } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
 import { isReviewerRisk } from '../risks/risk-order.ts';
 
@@ -46,8 +46,4 @@ function fromAnswer(given: AnyAnswer): Task | undefined {
   const id = 'item' in given ? given.item : shortId(given.fingerprint);
   const what = `Follow up on the answer '${answer}' to ${id}${why === undefined ? '.' : `: ${why}`}`;
   return { id, kind: 'answer', what, at, ...assignmentOf(given), ...(stale && { stale }) };
-}
-
-function isAssigned({ owner, due, ticket }: Assignment): boolean {
-  return (owner ?? due ?? ticket) !== undefined;
 }

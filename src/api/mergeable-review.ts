@@ -67,7 +67,17 @@ const MERGEABLE = object(
     repository: object({}, { files: text, package: text }),
     guidelines: list(
       object(
-        { number: integer, title: text, verdict, items: list(object({ title: text })) },
+        {
+          number: integer,
+          title: text,
+          verdict,
+          items: list(
+            object({
+              title: text,
+              evidence: list(object({}, { severity, what: text, fix: text, notes: list(text), services: list(text) })),
+            }),
+          ),
+        },
         { question: text, rating: object({}, { contradictedBy: list(text) }) },
       ),
     ),
@@ -79,10 +89,11 @@ const MERGEABLE = object(
     services: list(object({ name: text, analysed: flag }, { directory: text })),
     serviceDependencies: list(dependency),
     systemRisks: list(systemRisk),
-    pageProblems: list(object({ id: text, places: list(object({})) })),
-    pageQuestions: list(object({ guideline: integer, places: list(object({ state: text })) })),
+    pageProblems: list(object({ id: text, places: list(object({ at: place })) })),
+    pageQuestions: list(object({ guideline: integer, question: text, places: list(object({ state: text, text, at: place })) })),
     nothingFound: text,
     actions: list(action),
+    triage: list(object({ at: place }, { owner: text, due: text, ticket: text, noLongerFound: object({ title: text }) })),
     progress: object({ places: object({ open: integer, settled: integer, risk: integer }), rated: integer, finished: flag }),
   },
 );

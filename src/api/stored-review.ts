@@ -85,10 +85,13 @@ const namedDependency = conclusionPart(
   { role: text, outage: text, usedBy: list(text), purposes: list(object({ user: text, purpose: text })) },
 );
 const codeSince = { at: place, text };
-const since = object({
-  problems: list(object({ title: text, severity, places: list(object(codeSince)) })),
-  places: list(object({ ...codeSince, question: text })),
-});
+const since = object(
+  {
+    problems: list(object({ title: text, severity, places: list(object(codeSince)) })),
+    places: list(object({ ...codeSince, question: text })),
+  },
+  { risks: list(object({ ...codeSince, severity })) },
+);
 const meeting = conclusionPart({ verdict: { enum: ['approved', 'approved with conditions', 'changes required'] } }, { why: text, since });
 const recordScope = object(
   {},

@@ -86,11 +86,12 @@ describe('the review of a service', () => {
     expect(timeouts(review)).toMatchObject({ coveredBy: ['hangs'], owner: 'Carts', ofRepository: { owner: 'Platform' } });
   });
 
-  it('keeps its rating that cites other code, and warns about its entry for a problem that is gone', async () => {
+  it('keeps its rating that cites other code, and its owner of a problem that is gone', async () => {
     const guidelines = { '1 for cart': { rating: 'not met', places: ['stock/main.js:4'] } };
     const review = await reviewOf(recorded({ guidelines, triage: { 'dual-write for cart': { owner: 'Bo' } } }), '--service', 'cart');
     expect(review.progress?.rated).toBe(1);
-    expect(warnings(review)).toEqual([expect.stringContaining('it may be fixed')]);
+    expect(warnings(review)).toEqual([]);
+    expect(review.triage).toMatchObject([{ owner: 'Bo', noLongerFound: {} }]);
   });
 
   it('finds its entries under an alias, and prefers those under its name', async () => {

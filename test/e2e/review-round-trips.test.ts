@@ -154,6 +154,30 @@ it('lets a second chair fix, accept, dismiss and lower the risks of one service'
   });
 });
 
+it('reopens a fixed risk with a new owner, and takes back the reopening of an accepted one', async () => {
+  const { page, run, open, choose, input, send, record, review } = await meeting();
+  const raise = (id: string, ...outcome: string[]) =>
+    run(['answer', id, '--risk', id, '--severity', 'high', '--reason', 'Seen', '--item', '4.6', ...outcome]);
+  raise('sold-twice', '--fixed');
+  raise('late-mail', '--accept', 'Rare', '--expires', '2099-01-31');
+  run(['answer', '--service', 'orders', '--meeting', 'approved']);
+  await open();
+  const [fixed, accepted] = ['closure closure:sold-twice', 'closure closure:late-mail'];
+  await choose(fixed, 'Reopen');
+  await choose(accepted, 'Reopen');
+  await input(fixed, 'owner').fill('seats');
+  expect(await page.locator('#actions [data-kind=risk][data-severity=high]:visible').count()).toBe(2);
+  expect(await page.locator('#tally-4').innerText()).toContain('2 risks');
+  await send();
+  expect(review().closedRisks).toBeUndefined();
+  await choose(accepted, 'Reopen');
+  expect(await record()).toMatchObject({
+    reviewerRisks: [{ id: 'sold-twice', owner: 'seats' }],
+    closedRisks: [{ outcome: { status: 'accepted', why: 'Rare', expires: '2099-01-31' } }],
+  });
+  expect(await page.locator('#since-meeting').innerText()).toMatch(/sold-twice\. \(high risk\)[^]*reopened/i);
+});
+
 it('shows the earlier reason of a reopened place, and prints an earlier outcome without its boxes', async () => {
   const { page, root, run, open } = await meeting();
   run(['answer', '--service', 'orders', '--meeting', 'approved']);

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { severities, type Review } from '../../checklist/index.ts';
@@ -8,13 +10,21 @@ import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 
 const PROBLEMS = 3;
+const [LAST_DAY, LATER] = ['2090-01-31', '2090-02-01'];
+const OUTCOMES = {
+  fixed: { fixed: true, why: 'Done' },
+  reopened: { fixed: true },
+  accepted: { accept: 'Rare', expires: LATER },
+  expired: { accept: 'Rare', expires: LAST_DAY },
+};
 const risk = fc.record({
   severity: fc.constantFrom(...severities),
   item: fc.constantFrom('1.1', '4.6', '10.5'),
-  state: fc.constantFrom('open', 'open', 'draft', 'fixed'),
+  state: fc.constantFrom('open', 'open', 'draft', ...Object.keys(OUTCOMES)),
   due: fc.constantFrom('2020-01-01', '2040-01-01'),
 });
 const meeting = fc.record({
+  fixesTimeout: fc.boolean(),
   risks: fc.array(risk, { maxLength: 12, size: 'max' }),
   responses: fc.array(fc.constantFrom('none', 'dismissed', 'assigned', 'covered'), { minLength: PROBLEMS, maxLength: PROBLEMS }),
 });
@@ -26,7 +36,7 @@ function workIn(text: string, row: RegExp, titles: readonly string[]): string[] 
   return text.split(row).flatMap((part) => {
     const [title] = titles.filter((one) => part.includes(one)).sort((a, b) => part.indexOf(a) - part.indexOf(b));
     const severity = /\b(?:critical|high|medium|low|to check)\b/.exec(part.toLowerCase())?.[0];
-    return title === undefined || severity === 'to check' ? [] : `${severity} ${title}`;
+    return title === undefined || severity === 'to check' || part.includes('no longer found') ? [] : `${severity} ${title}`;
   });
 }
 
@@ -35,14 +45,18 @@ it('every format prints the same open work, with the same severities and in the 
   const run = async (...argv: string[]) => (await fallacies(root, ...argv)).stdout;
   const found = (JSON.parse(await run('review', '--json')) as Review).systemRisks.filter(({ practice }) => !practice);
   expect(found.length).toBeGreaterThanOrEqual(PROBLEMS);
+  expect(found.slice(0, PROBLEMS).map(({ id }) => id)).toContain('no-timeout');
+  const code = readFileSync(path.join(root, 'src/main.js'), 'utf8');
   const record = async (entries: readonly object[], ...flags: string[]) => {
     if (entries.length === 0) return;
-    const { code, stderr } = await answerBatch(root, entries, ...flags);
-    expect(code, stderr).toBe(0);
+    const result = await answerBatch(root, entries, ...flags);
+    expect(result.code, result.stderr).toBe(0);
   };
 
   await fc.assert(
-    fc.asyncProperty(meeting, async ({ risks: drawn, responses }) => {
+    fc.asyncProperty(meeting, async ({ risks: drawn, responses: given, fixesTimeout }) => {
+      const isFixed = ({ id }) => fixesTimeout && id === 'no-timeout';
+      const responses = given.map((response, index) => (isFixed(found[index]) ? 'assigned' : response));
       const risks = drawn.map((one, index) => ({ ...one, id: `hazard-${index}`, title: `Hazard ${index} strikes` }));
       const cover = risks.find(({ state }) => state === 'open');
       const entries = (isDraft: boolean) =>
@@ -56,20 +70,27 @@ it('every format prints the same open work, with the same severities and in the 
         covered: cover && { coveredBy: cover.id },
       };
       write(root, 'design-review.yml', SIGNED);
+      write(root, 'src/main.js', code);
       await record(entries(false));
       await record(entries(true), '--proposed');
       await record([
-        ...risks.flatMap(({ id, state }) => (state === 'fixed' ? { id, fixed: true, why: 'Done' } : [])),
+        ...risks.flatMap(({ id, state }) => (OUTCOMES[state] ? { id, ...OUTCOMES[state] } : [])),
         ...responses.flatMap((response, index) => (answers[response] ? { id: found[index].id, ...answers[response] } : [])),
+        { meeting: 'approved' },
       ]);
+      await record(risks.flatMap(({ id, state }) => (state === 'reopened' ? { id, reopen: true } : [])));
+      if (fixesTimeout) write(root, 'src/main.js', code.replace("/today'", "/today', { signal: AbortSignal.timeout(900) }"));
       const open = [
-        ...risks.filter(({ state }) => state !== 'fixed'),
-        ...found.filter((_, index) => responses[index] !== 'dismissed' && !(responses[index] === 'covered' && cover)),
+        ...risks.filter(({ state }) => state !== 'fixed' && state !== 'accepted'),
+        ...found.filter(
+          (problem, index) => !isFixed(problem) && responses[index] !== 'dismissed' && !(responses[index] === 'covered' && cover),
+        ),
       ];
 
-      const json = await run('review', '--json');
-      write(root, 'review.json', json);
-      const review = JSON.parse(json) as Review;
+      const page = (format: string) => run('review', '--format', format, '--date', LATER);
+      // `merge` gets a report from before the acceptances ended.
+      write(root, 'review.json', await run('review', '--json', '--date', LAST_DAY));
+      const review = JSON.parse(await page('json')) as Review;
       const label = ({ severity, title }) => `${severity} ${title}`;
       const expected = review.openWork.map(label);
       expect(violations('review', review)).toEqual([]);
@@ -77,18 +98,25 @@ it('every format prints the same open work, with the same severities and in the 
       const ranks = review.openWork.map(({ severity }) => severities.indexOf(severity));
       expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
 
-      const page = (format: string) => run('review', '--format', format);
+      const merged = (format: string) => run('merge', 'review.json', '--format', format, '--date', LATER);
       const [html, md, summary, brief] = [await page('html'), await page('md'), await page('summary'), await page('brief')];
-      const [mergedMd, mergedHtml] = [await run('merge', 'review.json'), await run('merge', 'review.json', '--format', 'html')];
+      const [mergedMd, mergedHtml] = [await merged('md'), await merged('html')];
       const titles = [...risks, ...found].map(({ title }) => title);
       for (const table of [
         between(html, 'id="actions"', '</table>'),
         between(md, '## Decision record', '\n## '),
-        between(summary, '☐ Approved\n\n', '\n\n'),
+        summary.split('Decision record\n')[1].split('☑')[1].split('\n\n')[1],
         between(mergedMd, '## Open work', '\n## '),
         between(mergedHtml, 'id="open-work"', '</section>'),
       ])
         expect(workIn(table, /<tr|\n/, titles)).toEqual(expected);
+
+      const back = risks.filter(({ state }) => state === 'reopened' || state === 'expired').map(({ id }) => `${id} true`);
+      expect((review.conclusion.meeting.since.risks ?? []).map(({ id, reopened }) => `${id} ${reopened}`).sort()).toEqual(back.sort());
+      for (const text of [html, md, summary, brief, mergedMd, mergedHtml].map((one) => one.replace(/\s+/g, ' '))) {
+        expect(Number(/Since that meeting, [^.]*?(\d+) risk/.exec(text)?.[1] ?? 0)).toBe(back.length);
+        expect(text.includes('no longer found')).toBe(fixesTimeout);
+      }
 
       const serious = expected.filter((work) => /^(?:critical|high)/.test(work));
       const start = workIn(between(html, 'class="card agenda"', '</ol>'), /<li/, titles);

@@ -6,6 +6,7 @@ import { answerableCode, askedPlaces, currentId, followTypedId, riskDefaults, ty
 import { InputError } from '../../base/input-error.ts';
 import type { Context } from './apply-request.ts';
 import { parseTyped, type CodeBase } from './cited-places.ts';
+import { coveredProblems, type CoveredProblem } from './covered-problems.ts';
 import { recordedIds, type Entry } from './entries.ts';
 import { findAtLine } from './line-ids.ts';
 import type { Malformed, Request } from './request.ts';
@@ -44,11 +45,15 @@ export function resolvePlaces(
       const id = earlier?.id ?? unusedId(title, taken);
       taken.add(id);
       const own = seen ? [] : named.flatMap((one) => one?.ids.flatMap((member) => ownPlaces(one.section, member, review)) ?? []);
+      const covered = coveredProblems(
+        named.flatMap((one) => one ?? []),
+        review,
+      );
       // Raising the same risk again confirms it, unless the code has changed since the page was made.
       return {
         ...(earlier && !request.proposed
           ? { ...request, confirm: request.notes === undefined && request.places === undefined }
-          : withDefaults(request, seen?.risk ?? riskDefaults(first.ids[0], review))),
+          : withDefaults(request, seen?.risk ?? riskDefaults(first.ids[0], review), covered)),
         ids: [id],
         ...((!earlier || request.proposed) && {
           places: [...own.map((place) => path.join(code.root, formatPlace(place))), ...(request.places ?? [])],
@@ -104,12 +109,23 @@ function coveringRisk({ section, ids }: Subject, title: string, entries: readonl
   return entries.find(({ id, values }) => id === cover?.values.risk && values.title === title && !hasConfirmedOutcome(values));
 }
 
-function withDefaults(request: Request, defaults: RiskDefaults): Request {
+/** The risk takes the place of what it covers in the open work, so by default it ranks no lower. */
+function withDefaults(request: Request, defaults: RiskDefaults, covered: readonly CoveredProblem[]): Request {
+  const [worst] = covered;
+  const severity = worst?.severity ?? 'medium';
   const notes = [
-    ...(request.severity === undefined ? ['Its severity is medium by default; --severity changes it.'] : []),
-    ...(request.reason === undefined
-      ? ['No reason was given, so the record quotes the question asked at this place; --reason replaces that.']
-      : []),
-  ];
-  return { severity: 'medium', ...defaults, ...request, notes: [...(request.notes ?? []), ...notes] };
+    ...covered.map(({ note }) => note),
+    request.severity === undefined &&
+      `Its severity is ${severity}${worst ? ", like the problem's" : ' by default'}; --severity changes it.`,
+    request.reason === undefined &&
+      !worst &&
+      'No reason was given, so the record quotes the question asked at this place; --reason replaces that.',
+  ].filter((note) => note !== false);
+  return {
+    severity,
+    ...(worst?.isAboutMoney && { stakes: 'money' }),
+    ...defaults,
+    ...request,
+    notes: [...(request.notes ?? []), ...notes],
+  };
 }

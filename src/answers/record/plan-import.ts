@@ -298,6 +298,7 @@ function agrees(answer: SavedAnswer, said: EntryValues | undefined, date: string
   if (withdrawsRisk(answer)) return said === undefined || (said.outcome === 'rejected' && !said.outcomeProposed);
   if (takesBack(answer)) return isAssignment(answer) ? (said?.owner ?? said?.due) === undefined : said === undefined;
   if (said && answer.seen.section === 'risks' && (reopensRisk(answer, said, date) || hasOtherLocation(answer, said))) return false;
+  if (answer.reopen && said === undefined) return false;
   if (answer.outcome && said?.outcomeProposed) return false;
   const endsDraft =
     !isAssignment(answer) && said?.proposed === true && (answer.dismissed ?? answer.title ?? answer.rating ?? answer.verdict) !== undefined;
@@ -307,5 +308,6 @@ function agrees(answer: SavedAnswer, said: EntryValues | undefined, date: string
 function describe(said: EntryValues | SavedAnswer): string {
   const labels: Readonly<Record<string, string>> = { dismissed: 'fine', title: 'risk', verdict: 'outcome' };
   const parts = SAID_KEYS.flatMap((key) => (said[key] ? `${labels[key] ?? key} "${said[key]}"` : []));
+  if ('reopen' in said) parts.unshift('reopened');
   return [parts.join(', ') || 'no answer', said.by && `by ${said.by}`, said.on && `on ${said.on}`].filter(Boolean).join(', ');
 }

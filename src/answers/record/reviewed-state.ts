@@ -1,9 +1,11 @@
 /** Stores what a reviewer saw: with a recommendation or a rating, the commit and the closed risks; with an outcome, what was listed. */
-import { listedAfter, listedOn, outcomeKey } from '../../../checklist/index.ts';
+import { listedAfter, listedOn, outcomeKey, type MeetingRisks } from '../../../checklist/index.ts';
 import type { Change, Context } from './apply-request.ts';
 import { entryOf, keyOf, recordedIds, type Entry } from './entries.ts';
 import { currentId } from './page-places.ts';
 import type { Request } from './request.ts';
+import { isClosed } from './risk-outcome.ts';
+import { printedId } from './subjects.ts';
 
 interface Step {
   readonly request: Request;
@@ -23,7 +25,10 @@ export function withReviewedState(
     if (section !== 'guidelines' && (section !== 'conclusion' || (id !== 'recommendation' && id !== 'meeting'))) return entry;
     const isSame = (other: Entry): boolean => keyOf(other) === keyOf(entry);
     const requests = steps.filter(({ changes }) => changes.some((change) => isSame(change.entry))).map(({ request }) => request);
-    if (id === 'meeting') return requests.length > 0 ? withListed(entry, before.find(isSame), requests, steps, context) : entry;
+    if (id === 'meeting')
+      return requests.length > 0
+        ? withListed(entry, before.find(isSame), requests, { steps, risks: meetingRisks(before, after, values.by, context) }, context)
+        : entry;
     if (!requests.some(revises)) return entry;
     const knownOutcomes = risksBehind(entry, risks)
       .flatMap((risk) => outcomeKey(risk.id, risk.values) ?? [])
@@ -41,7 +46,7 @@ function withListed(
   { section, id, values }: Entry,
   earlier: Entry | undefined,
   requests: readonly Request[],
-  steps: readonly Step[],
+  { steps, risks }: { readonly steps: readonly Step[]; readonly risks: MeetingRisks },
   { review }: Context,
 ): Entry {
   const signing = requests.findLast(({ verdict, confirm }) => verdict !== undefined || confirm);
@@ -65,8 +70,29 @@ function withListed(
     .filter((entry) => entry.section === 'triage' && entry.values.dismissed !== undefined)
     .map((entry) => ({ id: currentId(entry.id, review), places: entry.values.places ?? [] }));
   const replaced = last.flatMap(({ entry }) => (entry.section === 'triage' ? currentId(entry.id, review) : []));
-  const listed = shown && listedAfter(shown, review, { answered: placesOf(kept), withdrawn: placesOf(removed), dismissals, replaced });
+  const listed =
+    shown && listedAfter(shown, review, { answered: placesOf(kept), withdrawn: placesOf(removed), dismissals, replaced, risks });
   return entryOf(section, id, { ...values, listed });
+}
+
+function meetingRisks(
+  before: readonly Entry[],
+  after: readonly Entry[],
+  chair: string | undefined,
+  { review, date }: Context,
+): MeetingRisks {
+  const openIn = (entries: readonly Entry[]): readonly string[] =>
+    entries.flatMap(({ section, id, values }) => {
+      if (section === 'risks') return isClosed(values, date) ? [] : id;
+      return values.answer === 'no' && values.risk === undefined ? printedId(currentId(id, review)) : [];
+    });
+  const [was, is] = [openIn(before), openIn(after)];
+  const recorded = after.flatMap(({ section, id }) => (section === 'risks' && !before.some((one) => one.id === id) ? id : []));
+  return {
+    opened: is.filter((id) => !was.includes(id)),
+    closed: [...was, ...recorded].filter((id) => !is.includes(id)),
+    own: openIn(after.filter(({ values }) => values.by === chair)),
+  };
 }
 
 function revises(request: Request): boolean {

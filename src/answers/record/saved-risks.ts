@@ -23,10 +23,10 @@ export function withdrawsRisk({ seen, remove, withdrawn }: SavedAnswer): boolean
   return seen.section === 'risks' && (remove === true || (withdrawn === true && seen.part === 'added'));
 }
 
-/** The page shows only open risks, so a correction without an outcome says that the risk is open. */
-export function reopensRisk({ seen, title, outcome }: SavedAnswer, stored: EntryValues, date: string): boolean {
+/** The page corrects only open risks, so a correction without an outcome also says that the risk is open. */
+export function reopensRisk({ seen, title, outcome, reopen }: SavedAnswer, stored: EntryValues, date: string): boolean {
   if (outcome !== undefined || !isClosed(stored, date)) return false;
-  return stored.why === WITHDRAWN || (title !== undefined && seen.part !== 'added');
+  return reopen === true || stored.why === WITHDRAWN || (title !== undefined && seen.part !== 'added');
 }
 
 export function riskObstacle(answer: SavedAnswer, entry: Entry | undefined, date: string): string | undefined {
@@ -118,9 +118,10 @@ export function riskRequests(
     if (withdrawsRisk(answer)) return [rejection(entry.id, answer)];
     if (withdrawn ?? remove) return [{ ...request, owner: '', due: '' }];
     // Only a confirmation replaces the places.
-    const { places = [], ...rest } = request;
+    const { places = [], reopen, ...rest } = request;
     const moved = hasOtherLocation(answer, entry.values) && { places, confirm: true };
-    return [{ ...rest, ...moved, ...(reopensRisk(answer, entry.values, date) && { reopen: true }) }];
+    const reopens = reopen ? isClosed(entry.values, date) : reopensRisk(answer, entry.values, date);
+    return [{ ...rest, ...moved, ...(reopens && { reopen: true }) }];
   });
   return [...closedAnswers(accepted, entries, review), ...requests];
 }

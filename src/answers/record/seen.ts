@@ -27,7 +27,7 @@ export interface Seen {
 
 const HASH_DIGITS = 12;
 
-/** Takes the id of a place, a guideline (`G4`) or a risk, `meeting`, `added`, `dismiss:` with a problem, or `dismissal:` with an entry. */
+/** Takes the id of a place, a guideline (`G4`) or a risk, `meeting`, `added`, `dismiss:` with a problem, or `dismissal:` or `closure:` with an entry. */
 export function seenIn(review: Review, entries: readonly Entry[], citations: Citations): (id: string) => Seen {
   const places = new Map(askedPlaces(review).map((place) => [place.id, place]));
   const offered = offeredIn(review, citations);
@@ -43,6 +43,7 @@ export function seenIn(review: Review, entries: readonly Entry[], citations: Cit
     }
     if (kind === 'dismissal' && name)
       return withAnswers({ section: 'triage', ...recordedDismissal(name, storedAnswer('triage', name, entries, review), citations) });
+    if (kind === 'closure' && name) return withAnswers({ section: 'risks', ids: [name] });
     const ids = places.get(id)?.ids;
     return withAnswers(
       ids ? { section: 'hotspots', ids, cited: citePlace(ids, review, citations), risk: riskDefaults(id, review) } : subjectOf(id, review),

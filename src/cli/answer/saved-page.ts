@@ -127,7 +127,7 @@ function keysFor({ section, cited, sites, part }: Seen, { title, outcome }: Requ
       'owner',
       'due',
       'outcome',
-      ...(outcome ? ['why', 'expires'] : []),
+      ...(outcome ? ['why', 'expires'] : ['reopen']),
       ...(part === 'added' ? ['location'] : []),
     ];
   if (section === 'guidelines') return ['rating', 'why'];

@@ -20,12 +20,15 @@ export function closedRiskNotes({ closedRisks = [] }: Review): readonly string[]
   ];
 }
 
-export function closedRiskSection({ closedRisks = [] }: Review, markup: Markup): Section {
-  const rows = closedRisks.map((risk) => closedRiskRow(risk, markup));
+/** A format's controls for reopening a risk. */
+export type DrawControls = (risk: ClosedRisk) => string;
+
+export function closedRiskSection({ closedRisks = [] }: Review, markup: Markup, drawControls?: DrawControls): Section {
+  const rows = closedRisks.map((risk) => closedRiskRow(risk, markup, drawControls?.(risk)));
   return { id: 'closed-risks', title: `Closed risks (${rows.length})`, blocks: [markup.table(['Risk', 'Where', 'Outcome'], rows)] };
 }
 
-function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
+function closedRiskRow(risk: ClosedRisk, markup: Markup, controls = ''): Row {
   const { text, code, bold, place } = markup;
   const { id, reason, outcome, problem = '' } = risk;
   // A fix may have removed these lines, so they get no link.
@@ -33,7 +36,7 @@ function closedRiskRow(risk: ClosedRisk, markup: Markup): Row {
   const cells = [
     [spaced(bold(titleOf(risk, markup)), marks(risk, markup)), prose(reason, risk, markup), text(recordedBy(risk))],
     [...places, `id ${code(id)}`],
-    [prose(outcomeSentence(outcome), risk, markup), assignmentLine(risk, markup), text(problem)],
+    [prose(outcomeSentence(outcome), risk, markup), assignmentLine(risk, markup), text(problem), controls],
   ];
   return { cells: cells.map((lines) => stacked(markup, ...lines)) };
 }

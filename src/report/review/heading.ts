@@ -1,7 +1,7 @@
 /** What a report says of itself, as plain text. */
 import type { Review } from '../../../checklist/index.ts';
 import { answerNotes } from './checklist/answers.ts';
-import { dismissalNotes } from './checklist/triage.ts';
+import { dismissalNotes, finishedNotes } from './checklist/triage.ts';
 import { closedRiskNotes } from './closed-risks.ts';
 
 export function subjectOf({ repository, service }: Review): string {
@@ -24,5 +24,5 @@ export function bylineOf(review: Review, age: readonly string[] = [review.date, 
 
 /** Sentences on what the verdicts rest on, besides the rules. */
 export function verdictNotes(review: Review): readonly string[] {
-  return [...answerNotes(review), ...dismissalNotes(review), ...closedRiskNotes(review)];
+  return [...answerNotes(review), ...dismissalNotes(review), ...finishedNotes(review), ...closedRiskNotes(review)];
 }

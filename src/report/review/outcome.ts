@@ -3,7 +3,7 @@ import type { CodeSince, MeetingOutcome, Review, SinceMeeting } from '../../../c
 import { count } from '../markdown-text.ts';
 import type { ListItem, Markup, Section } from './markup.ts';
 import { placeLabel } from './phrases.ts';
-import { spaced, withCodeSpans } from './prose.ts';
+import { spaced, titleOf, withCodeSpans } from './prose.ts';
 
 /** Undefined for a draft. */
 export function signedOutcome({ conclusion }: Pick<Review, 'conclusion'>): MeetingOutcome | undefined {
@@ -21,8 +21,8 @@ export function outcomePhrase(review: Review): string {
   return meeting ? `outcome: ${datedVerdict(meeting)}` : 'no outcome yet';
 }
 
-function hasNews({ problems, places }: SinceMeeting): boolean {
-  return problems.length + places.length > 0;
+export function hasNews({ problems, places, risks = [] }: SinceMeeting): boolean {
+  return problems.length + places.length + risks.length > 0;
 }
 
 /** How much is new since the outcome, as plain text. Empty without one. */
@@ -31,14 +31,16 @@ export function sinceSentence(review: Review): string {
   if (meeting === undefined) return '';
   if (meeting.since === undefined)
     return 'This outcome does not record what the meeting saw, so the review cannot tell what is new since. The next outcome that is recorded will.';
-  const { problems, places } = meeting.since;
+  const { problems, places, risks = [], risksUnknown } = meeting.since;
+  const caveat = risksUnknown && 'This outcome does not record which risks were open.';
   const where = review.recordScope?.isPart ? ' in the reviewed paths' : '';
-  if (!hasNews(meeting.since)) return `No open problem or place${where} is new or reopened since.`;
+  if (!hasNews(meeting.since)) return spaced(`No open problem or place${where} is new or reopened since.`, caveat);
   const counts = [
     problems.length > 0 && count(problems.length, 'problem'),
+    risks.length > 0 && count(risks.length, 'risk'),
     places.length > 0 && `${count(places.length, 'place')} to check`,
-  ];
-  return `Since that meeting, ${counts.filter(Boolean).join(' and ')} appeared or reopened${where}.`;
+  ].filter((part) => part !== false);
+  return spaced(`Since that meeting, ${new Intl.ListFormat('en-GB').format(counts)} appeared or reopened${where}.`, caveat);
 }
 
 /** That sentence, set apart if something is new. */
@@ -61,10 +63,11 @@ export function sinceBadge(code: CodeSince, { badge }: Markup): string {
   return badge(wordFor(code), 'partial');
 }
 
-/** Each problem and place that is new or reopened, as a line of plain text. */
+/** Each risk, problem and place that is new or reopened, as a line of plain text. */
 export function sinceLines(review: Review): readonly string[] {
-  const { problems = [], places = [] } = signedOutcome(review)?.since ?? {};
+  const { problems = [], places = [], risks = [] } = signedOutcome(review)?.since ?? {};
   return [
+    ...risks.map((risk) => `${wordFor(risk)}: ${placeLabel(risk.at)} ${risk.text} (${risk.severity})`),
     ...problems.flatMap(({ title, severity, places: own }) =>
       own.map((place) => `${wordFor(place)}: ${placeLabel(place.at)} ${title} (${severity})`),
     ),
@@ -74,11 +77,17 @@ export function sinceLines(review: Review): readonly string[] {
 
 /** All of them: no format folds or cuts this list. */
 export function sinceList(review: Review, markup: Markup): string {
-  const { problems = [], places = [] } = signedOutcome(review)?.since ?? {};
+  const { problems = [], places = [], risks = [] } = signedOutcome(review)?.since ?? {};
   const item = (code: CodeSince): ListItem => ({
     content: spaced(code.at.path !== '.' && markup.place(code.at), withCodeSpans(code.text, markup), sinceBadge(code, markup)),
   });
   return markup.list([
+    ...risks.map((risk) => {
+      const title = titleOf(review.reviewerRisks?.find(({ id }) => id === risk.id) ?? { what: risk.text }, markup);
+      return {
+        content: spaced(markup.bold(title), markup.text(`(${risk.severity} risk)`), markup.place(risk.at), sinceBadge(risk, markup)),
+      };
+    }),
     ...problems.map(({ title, severity, places: own }) => ({
       content: spaced(markup.cross, markup.strong(title), markup.text(`(${severity})`)),
       children: own.map(item),

@@ -10,6 +10,7 @@ import { outcomePhrase, sinceLine } from '../outcome.ts';
 import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
+import { finishedWork, NO_LONGER_FOUND } from './triage.ts';
 import { otherActions, workOf, workTitle } from './work.ts';
 
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
@@ -90,6 +91,14 @@ function actionGrid(review: Review, markup: Markup): string {
         action,
       ),
     ),
+    ...finishedWork(review).map((done) => ({
+      cells: [
+        '',
+        spaced(markup.text(done.title), markup.badge(NO_LONGER_FOUND, 'pass')),
+        ownerCell(done, '', markup),
+        dueCell(done, markup),
+      ],
+    })),
   ];
   return markup.grid(['Severity', 'Action', 'Owner', 'Due'], markup.isPlain ? rows : [...rows, { cells: ['', '', '', ''] }]);
 }

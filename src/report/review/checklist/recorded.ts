@@ -1,7 +1,7 @@
 /** What people recorded, in `design-review.yml` or in ignore comments. */
 import type { Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
-import { closedRiskSection } from '../closed-risks.ts';
+import { closedRiskSection, type DrawControls } from '../closed-risks.ts';
 import type { Markup, Section } from '../markup.ts';
 import { spaced } from '../prose.ts';
 import { riskItem } from '../risk-items.ts';
@@ -27,16 +27,21 @@ export function foldedRiskSection(review: Review, markup: Markup): Section {
 export function remainingRecords(review: Review): Review {
   const { pageProblems = [], pageQuestions = [] } = review;
   const triage = (review.triage ?? []).filter(
-    ({ id, status, dismissed, problem }) =>
-      status !== 'applied' || (dismissed ?? problem) !== undefined || !pageProblems.some((one) => one.id === id),
+    ({ id, status, dismissed, problem, noLongerFound }) =>
+      !noLongerFound && (status !== 'applied' || (dismissed ?? problem) !== undefined || !pageProblems.some((one) => one.id === id)),
   );
   const shown = new Set(pageQuestions.flatMap(({ places }) => places.map((place) => entryShownAt(place, review))));
   return { ...review, triage, hotspotAnswers: (review.hotspotAnswers ?? []).filter((answer) => !shown.has(answer)) };
 }
 
 /** What was answered, accepted, dismissed, assigned or closed. */
-export function recordedSections(review: Review, markup: Markup): readonly Section[] {
-  return [answerSection, triageSection, closedRiskSection, acceptedSection].map((section) => section(review, markup));
+export function recordedSections(review: Review, markup: Markup, drawControls?: DrawControls): readonly Section[] {
+  return [
+    answerSection(review, markup),
+    triageSection(review, markup),
+    closedRiskSection(review, markup, drawControls),
+    acceptedSection(review, markup),
+  ];
 }
 
 function acceptedSection({ findings, guidelines }: Review, { text, place, list }: Markup): Section {

@@ -13,6 +13,18 @@ export function dismissalNotes({ triage = [] }: Review): readonly string[] {
   return dismissed > 0 ? [`${count(dismissed, 'risk or finding was', 'risks or findings were')} dismissed.`] : [];
 }
 
+export const NO_LONGER_FOUND = 'no longer found';
+
+/** What was assigned, and is no longer found. */
+export function finishedWork({ triage = [] }: Review): readonly (ReviewedTriage & { readonly title: string })[] {
+  return triage.flatMap((entry) => (entry.noLongerFound ? { ...entry, title: entry.noLongerFound.title } : []));
+}
+
+export function finishedNotes(review: Review): readonly string[] {
+  const { length } = finishedWork(review);
+  return length > 0 ? [`${count(length, 'assigned problem is', 'assigned problems are')} ${NO_LONGER_FOUND}.`] : [];
+}
+
 /** Every decision, applied or not. */
 export function triageSection({ triage = [] }: Review, markup: Markup): Section {
   const rows = triage.map((entry) => triageRow(entry, markup));
@@ -22,13 +34,14 @@ export function triageSection({ triage = [] }: Review, markup: Markup): Section 
 
 function triageRow(entry: ReviewedTriage, markup: Markup): Row {
   const { text, code, strong, place, lineBreak } = markup;
-  const { id, target, dismissed, on = '–', status, problem, at } = entry;
+  const { id, target, dismissed, on = '–', noLongerFound, problem, at } = entry;
+  const status = noLongerFound ? NO_LONGER_FOUND : entry.status;
   const subject = target === undefined ? [] : [text(target.what), `${place(target.at)} (${count(target.count, 'place')})`];
   const unapplied = status === 'proposed' ? 'Dismissal proposed:' : 'Dismissal not applied:';
   const dismissal = dismissed && `${strong(isDismissed(entry) ? 'Dismissed:' : unapplied)} ${prose(dismissed, entry, markup)}`;
   return {
     cells: [
-      [...subject, `id ${code(id)}`].join(lineBreak),
+      [noLongerFound && text(noLongerFound.title), ...subject, `id ${code(id)}`].filter(Boolean).join(lineBreak),
       [dismissal, entry.risk && `Covered by ${code(entry.risk)}.`, assignmentLine(entry, markup), place(at)]
         .filter(Boolean)
         .join(lineBreak),

@@ -80,6 +80,15 @@ function reviewerCell(risk: ReviewerRisk, where: string, markup: Markup): string
   );
 }
 
+export function finishedSection({ finished = [] }: MergedReview, markupFor: MarkupFor): Section {
+  const table = serviceTable(['Problem', 'Owner', 'Due'], finished, markupFor, (done, markup) => [
+    markup.text(done.title),
+    ownerCell(done, '', markup),
+    dueCell(done, markup),
+  ]);
+  return { id: 'finished', title: 'Assigned, and no longer found', blocks: [table] };
+}
+
 export function dismissalSection({ dismissed }: MergedReview, markupFor: MarkupFor): Section {
   const table = serviceTable(['Risk', 'By', 'Reason'], dismissed, markupFor, ({ what, at, by = '–', reason }, markup) => [
     stacked(markup, markup.text(what), markup.place(at)),

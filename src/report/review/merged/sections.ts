@@ -7,7 +7,7 @@ import { firstOf } from '../phrases.ts';
 import { prose } from '../prose.ts';
 import { conclusionSections } from './conclusions.ts';
 import { POLICY_COLUMNS, policyCells } from './policy-cells.ts';
-import { dismissalSection, workSection, type DrawSeverity } from './risks.ts';
+import { dismissalSection, finishedSection, workSection, type DrawSeverity } from './risks.ts';
 import { serviceSection, type DrawTiles } from './services.ts';
 import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 
@@ -21,6 +21,7 @@ export function mergedPage(merged: MergedReview, markupFor: MarkupFor, drawTiles
     sections: withContent([
       serviceSection(merged, markup, drawTiles),
       workSection(merged, markupFor, drawSeverity),
+      finishedSection(merged, markupFor),
       ...conclusionSections(merged, markupFor),
       sharedSection(merged, markup, markupFor),
       expirySection(merged, markup, markupFor),

@@ -1,5 +1,6 @@
 /** The action table: the open work in its order, and then whatever else is assigned. */
 import type { Action, Review } from '../../../../../checklist/index.ts';
+import { finishedWork, NO_LONGER_FOUND } from '../../checklist/triage.ts';
 import { otherActions, workOf } from '../../checklist/work.ts';
 import type { Markup } from '../../markup.ts';
 import { capitalised } from '../../phrases.ts';
@@ -16,6 +17,7 @@ interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' |
   readonly guidelines?: readonly number[];
   /** The key of the field that can dismiss or correct it. */
   readonly follows?: string;
+  readonly isFinished?: boolean;
 }
 
 export function actionsTable(review: Review, fields: Fields, markup: Markup): Html {
@@ -41,12 +43,19 @@ function rowsOf(review: Review, markup: Markup): readonly Row[] {
     const remark = action.stale && trusted(markup.badge('recheck', 'partial'));
     return { ...action, kind: 'action', title: trusted(titleOf(action, markup)), remark };
   });
-  return [...work, ...others];
+  const finished = finishedWork(review).map((done): Row => ({
+    ...done,
+    kind: 'action',
+    what: done.title,
+    remark: trusted(markup.badge(NO_LONGER_FOUND, 'pass')),
+    isFinished: true,
+  }));
+  return [...work, ...others, ...finished];
 }
 
 function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Html {
   const { id, kind, severity, at, ticket } = row;
-  const key = isAssignable(row, review) && fields.add({ kind: 'assignment', id, text: row.what });
+  const key = !row.isFinished && isAssignable(row, review) && fields.add({ kind: 'assignment', id, text: row.what });
   const slot = (name: 'owner' | 'due'): Html => h('div', { 'data-inputs': key, 'data-only': name }, row[name]);
   const isOverdue = review.actions?.some((action) => action.id === id && action.overdue);
   return h(

@@ -1,5 +1,7 @@
 /** The parts of the page that the meeting fills in. `browser/form` brings them to life. */
+import { withGuideline } from '../../../../../checklist/index.ts';
 import type {
+  ClosedRisk,
   GuidelineReview,
   MeetingVerdict,
   ProblemPlace,
@@ -12,7 +14,7 @@ import type { Problem } from '../../checklist/problems.ts';
 import type { FormSources } from '../../html.ts';
 import type { Markup } from '../../markup.ts';
 import { placeLabel } from '../../phrases.ts';
-import { h, type Child, type Html } from '../h.ts';
+import { h, render, type Child, type Html } from '../h.ts';
 import { actionsTable } from './actions.ts';
 import { dismissalList } from './dismissals.ts';
 import { formFields, NO_CONTROLS, type Controls, type Fields } from './fields.ts';
@@ -27,6 +29,8 @@ export interface Form {
   readonly site: (problem: Problem, index: number) => Controls;
   /** Corrects, closes or withdraws a recorded risk. */
   readonly risk: (risk: ReviewerRisk) => Controls;
+  /** Reopens a closed risk. It gives markup, for a cell of their table. */
+  readonly closure: (risk: ClosedRisk) => string;
   readonly rating: (guideline: GuidelineReview) => Child;
   readonly outcome: () => Child;
   readonly addRisk: (guideline: number) => Child;
@@ -57,6 +61,7 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
       risk.origin === 'risk'
         ? controls({ kind: 'risk', id: risk.id, text: risk.what, raisedAt: raisedAt(risk, review) }, RISK_ENDS)
         : NO_CONTROLS,
+    closure: (risk) => (sources && risk.outcome.duplicateOf === undefined ? closureControls(withGuideline(risk, review), fields) : ''),
     rating: ({ number }) => {
       const { buttons, inputs } = controls({ kind: 'rating', id: `G${number}`, text: `Rating of guideline ${number}` }, RATINGS);
       return h('div', { class: 'side-form' }, buttons, inputs);
@@ -79,6 +84,13 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
     saveButton: () => sources && saveButton('Save answers'),
     data: fields.data,
   };
+}
+
+function closureControls({ id, what, at, items: [item], guideline }: ClosedRisk, { controls }: Fields): string {
+  const number = item === undefined ? guideline : Number.parseInt(item, 10);
+  const field = { id: `closure:${id}`, text: what, where: placeLabel(at), ...(number && { guideline: number }) };
+  const { buttons, inputs } = controls({ kind: 'closure', ...field }, ['reopen']);
+  return render([buttons, inputs]);
 }
 
 function saveButton(label: string): Html {

@@ -2,14 +2,14 @@
 
 /**
  * `dismiss` is asked of a problem or of one of its places. `dismissal` and `risk` are recorded, and can be corrected or taken back.
- * `added` is a risk that the page did not list.
+ * `added` is a risk that the page did not list. `closure` is the outcome of a closed risk, which can be reopened.
  */
-export type Kind = 'place' | 'rating' | 'outcome' | 'assignment' | 'dismiss' | 'dismissal' | 'risk' | 'added';
+export type Kind = 'place' | 'rating' | 'outcome' | 'assignment' | 'dismiss' | 'dismissal' | 'risk' | 'added' | 'closure';
 
 export type InputName = 'why' | 'title' | 'severity' | 'location' | 'owner' | 'due' | 'expires';
 
-/** `sentence` is the title of a risk that was given none. */
-export type Values = Readonly<Partial<Record<InputName | 'choice' | 'sentence', string | undefined>>>;
+/** `sentence` is the title of a risk that was given none, and `outcome` says how a closed risk ended. */
+export type Values = Readonly<Partial<Record<InputName | 'choice' | 'sentence' | 'outcome', string | undefined>>>;
 
 /** One thing that the chair can answer. Its key is its kind and its id, with a space between. */
 export interface Field {

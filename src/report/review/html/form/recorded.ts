@@ -1,5 +1,6 @@
 /** What the record says in each field of the form. */
 import type { MeetingOutcome, Review, ReviewerRisk } from '../../../../../checklist/index.ts';
+import { hasNews } from '../../outcome.ts';
 import type { Recorded, Values } from './model.ts';
 
 type Keyed = readonly [string, Recorded];
@@ -13,6 +14,10 @@ export function recordedOf(review: Review): ReadonlyMap<string, Recorded> {
     ...verdicts(review),
     ...[...triage, ...risks, ...actions].map(({ id, owner, due }): Keyed => [`assignment ${id}`, { values: { owner, due } }]),
     ...reviewerRisks.map(({ id, what, severity }): Keyed => [`risk ${id}`, { values: { title: what, severity } }]),
+    ...closedRisks.map(({ id, what, severity, owner, due, outcome: { status, why, expires } }): Keyed => [
+      `closure closure:${id}`,
+      { values: { title: what, severity, owner, due, outcome: status, why, expires } },
+    ]),
     ...risks.filter(({ id }) => id.startsWith('added-')).map((risk): Keyed => [`added ${risk.id}`, { values: riskValues(risk) }]),
     ...triage
       .filter(({ dismissed, proposed }) => dismissed !== undefined && !proposed)
@@ -51,6 +56,6 @@ function verdicts({ guidelines, conclusion, date }: Review): readonly Keyed[] {
 
 /** Undefined for an outcome that was signed today, for what the page lists. */
 function earlierOutcome({ verdict, on, since }: MeetingOutcome, date: string): string | undefined {
-  const isCurrent = on === date && since?.problems.length === 0 && since.places.length === 0;
+  const isCurrent = on === date && since !== undefined && !hasNews(since);
   return isCurrent ? undefined : `Recorded: ${verdict}.`;
 }

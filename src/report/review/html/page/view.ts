@@ -42,7 +42,7 @@ export function checklistView(context: PageContext, explanations: ReadonlyMap<st
     dependencySection(context),
     chapters.map((chapter) => guidelineSection(chapter, context)),
     decisionSection(context),
-    recordedSections(remainingRecords({ ...review, triage }), markup).map(proseSection),
+    recordedSections(remainingRecords({ ...review, triage }), markup, context.form.closure).map(proseSection),
     sideSection({ id: 'limits' }, ['Limits', 'What was not seen'], undefined, h('div', { class: 'card prose' }, limits.map(trusted))),
     rules.length > 0 &&
       sideSection({ id: 'rules' }, ['Reference', 'The rules behind these problems'], undefined, h('div', { class: 'card' }, rules)),

@@ -1,4 +1,4 @@
-/** Keeps the action table in step with the answers: a new risk joins it, and what is dismissed leaves it. */
+/** Keeps the action table in step with the answers: a new or reopened risk joins it, and what is dismissed leaves it. */
 import type { Values } from '../../form/model.ts';
 import { all, create } from '../dom.ts';
 import { valuesOf } from './answers.ts';
@@ -25,7 +25,8 @@ function newRisks(): ReadonlyMap<string, NewRisk> {
   const risks = new Map<string, NewRisk>();
   for (const [key, edit] of edits) {
     const [field, group, values] = [fields.get(key), groupOf.get(key), completed(edit)];
-    if (!field || values.choice !== 'risk' || prefilled(key).choice === 'risk' || !textOf(values, 'title')) continue;
+    const opens = values.choice === (edit.kind === 'closure' ? 'reopen' : 'risk');
+    if (!field || !opens || prefilled(key).choice === 'risk' || !textOf(values, 'title')) continue;
     const holder = group !== undefined && isSame('place', valuesOf(group), edit.values) ? group : key;
     const where = [...(risks.get(holder)?.where ?? []), field.where ?? textOf(values, 'location')];
     risks.set(holder, { values, guideline: field.guideline, where });

@@ -23,6 +23,9 @@ function inputsOf(edit: Edit): Entry {
 function contentOf(edit: Edit): Entry {
   const { kind, values, removes, listed } = edit;
   if (isBlank(kind, values)) return removes ? { remove: true } : { withdrawn: true };
+  // An earlier file may have reopened the risk, so a cleared box states its outcome again.
+  if (kind === 'closure')
+    return values.choice ? { reopen: true, ...inputsOf(edit) } : { outcome: values.outcome, why: values.why, expires: values.expires };
   const closing = kind === 'risk' && RISK_OUTCOMES[values.choice ?? ''];
   if (closing) return { outcome: closing.outcome, ...inputsOf(edit) };
   if (isCorrection(kind) && values.choice) return { remove: true };

@@ -18,7 +18,7 @@ export const labelOf = ({ where, text }: Field): string => plain(where ? `${wher
 export const textOf = (values: Values, name: keyof Values): string => (values[name] ?? '').replace(/\s+/g, ' ').trim();
 
 /** Its inputs correct what is recorded, and a box ends that. */
-export const isCorrection = (kind: Kind): boolean => kind === 'risk' || kind === 'dismissal';
+export const isCorrection = (kind: Kind): boolean => kind === 'risk' || kind === 'dismissal' || kind === 'closure';
 
 /** The inputs that go with the choice. */
 export function namesOf(kind: Kind, { choice }: Values): readonly InputName[] {
@@ -26,6 +26,7 @@ export function namesOf(kind: Kind, { choice }: Values): readonly InputName[] {
   if (kind === 'risk') return choice ? (RISK_OUTCOMES[choice]?.names ?? []) : ['title', 'severity'];
   if (kind === 'dismissal') return choice ? [] : ['why'];
   if (!choice) return [];
+  if (kind === 'closure') return ['owner', 'due'];
   if (kind === 'added') return ['title', 'severity', 'location', 'owner', 'due'];
   return choice === 'risk' ? ['title', 'severity', 'owner', 'due'] : ['why'];
 }
@@ -40,5 +41,5 @@ export const givenNames = (kind: Kind, values: Values): readonly InputName[] =>
   namesOf(kind, values).filter((name) => textOf(values, name));
 
 export function describe(kind: Kind, values: Values): string {
-  return capitalised(plain(wordsOf(kind, values).filter(Boolean).join(' · ')) || 'withdrawn');
+  return capitalised(plain(wordsOf(kind, values).filter(Boolean).join(' · ')) || (values.outcome ?? 'withdrawn'));
 }
