@@ -17,7 +17,10 @@ export function mergedRisks(reports: readonly MergedReport[]): readonly MergedRi
     .sort((a, b) => compareWork(a.work, b.work) || a.position - b.position)
     .map(({ work, report }) => withDetails(work, report));
   for (const name of new Set(reports.map(({ review }) => review.repository.name)))
-    ranked = inReviewersOrder(ranked, ({ repository, reviewer }) => (repository.name === name ? reviewer?.number : undefined));
+    for (const isMoney of [true, false])
+      ranked = inReviewersOrder(ranked, ({ repository, reviewer }) =>
+        repository.name === name && (reviewer?.stakes === 'money') === isMoney ? reviewer?.number : undefined,
+      );
   return ranked;
 }
 

@@ -98,6 +98,8 @@ export interface OpenWork {
   /** Untrusted. */
   readonly title: string;
   readonly severity: Severity;
+  /** Its stakes are `money`. */
+  readonly movesMoney?: true;
   /** A risk also has those of the problems that it covers. It may have none. */
   readonly guidelines: readonly number[];
   /** Its worst place. For a problem, the worst that no risk covers. */

@@ -1,19 +1,33 @@
 /** The one ranked list of what a review leaves open. It reads only the review's JSON, so it serves the reports of every release. */
+import { compareStakes } from '../../rules/ranking.ts';
+import { comparePlaces } from '../model/place.ts';
 import type { OpenWork, Review, ReviewerRisk, SystemRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { guidelineOfProblem } from '../sections/contradictions.ts';
 
-/** By severity. Among equals, what a person recorded comes before what a rule found. */
+/** By severity, then money. Among equals, what a person recorded comes before what a rule found. */
 export function compareWork(a: OpenWork, b: OpenWork): number {
-  return severities.indexOf(a.severity) - severities.indexOf(b.severity) || Number(b.kind === 'risk') - Number(a.kind === 'risk');
+  return (
+    severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
+    Number(b.movesMoney === true) - Number(a.movesMoney === true) ||
+    Number(b.kind === 'risk') - Number(a.kind === 'risk')
+  );
 }
+
+/** Not by `rank`, which depends on the other risks. */
+function compareRecorded(a: ReviewerRisk, b: ReviewerRisk): number {
+  const numberOf = ({ number = Number.MAX_SAFE_INTEGER }: ReviewerRisk): number => number;
+  return numberOf(a) - numberOf(b) || compareStakes(a, b) || comparePlaces(a.entry, b.entry);
+}
+
+const moneyOf = (stakes: SystemRisk['stakes']): Pick<OpenWork, 'movesMoney'> => (stakes === 'money' ? { movesMoney: true } : {});
 
 /** A draft can add work, but closes and covers none until it is confirmed. */
 export function openWorkOf(review: Review): readonly OpenWork[] {
   const { reviewerRisks = [], systemRisks } = review;
   const listed = listedProblems(review);
   const problems = systemRisks ? listed.filter((risk) => !isCovered(risk, reviewerRisks)).map(problemWork) : firstReleaseWork(review);
-  return [...reviewerRisks.map((risk) => recordedWork(risk, listed)), ...problems].sort(compareWork);
+  return [...reviewerRisks.toSorted(compareRecorded).map((risk) => recordedWork(risk, listed)), ...problems].sort(compareWork);
 }
 
 /** In the order of the page, and with its count of places. */
@@ -32,13 +46,16 @@ function isCovered({ coveredBy, unaddressed, proposedDismissal }: SystemRisk, ri
 function problemWork(risk: SystemRisk): OpenWork {
   const { id, what, title = what, severity, count } = risk;
   const { at } = (risk.coveredBy && risk.unaddressed) ?? risk;
-  return { kind: 'problem', id, title, severity, guidelines: [guidelineOfProblem(risk)], at, count };
+  return { kind: 'problem', id, title, severity, ...moneyOf(risk.stakes), guidelines: [guidelineOfProblem(risk)], at, count };
 }
 
-function recordedWork({ id, what, severity, guideline, items, at, count }: ReviewerRisk, problems: readonly SystemRisk[]): OpenWork {
+function recordedWork(
+  { id, what, severity, stakes, guideline, items, at, count }: ReviewerRisk,
+  problems: readonly SystemRisk[],
+): OpenWork {
   const own = guideline === undefined ? items.map((item) => Number.parseInt(item, 10)) : [guideline];
   const covered = problems.filter(({ coveredBy }) => coveredBy?.includes(id)).map(guidelineOfProblem);
-  return { kind: 'risk', id, title: what, severity, guidelines: [...new Set([...own, ...covered])], at, count };
+  return { kind: 'risk', id, title: what, severity, ...moneyOf(stakes), guidelines: [...new Set([...own, ...covered])], at, count };
 }
 
 function firstReleaseWork({ risks, findings }: Review): readonly OpenWork[] {

@@ -4,3 +4,6 @@ const METHOD = /^(?:default\.)?((?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)(?: \/
 export function withFileIfMethod(name: string, path: string): string {
   return name.replace(METHOD, (_, method: string) => `${method} (${path.split('/').slice(-3).join('/')})`);
 }
+
+/** Whether this is such a name, whose slashes are no route's. */
+export const endsWithFile = (name: string): boolean => METHOD.test(name.split(' (', 1)[0] ?? '');

@@ -1,4 +1,5 @@
 /** The names that rows show for functions and remote calls. */
+import { endsWithFile } from '../../base/handler-name.ts';
 import { withoutTokens } from '../../base/route-tokens.ts';
 import { contains, enclosingClassName, nearestFunctionName, usesOfValue, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
 import { calleeText, variableNamesOf, type Program } from '../../link/values/index.ts';
@@ -11,7 +12,7 @@ const MAX_NAME_LENGTH = 80;
 
 /** A name as a row's text has it: in backticks, on one line, and without a route's token or a backtick or quotation mark of its own. */
 export function quoted(name: string): string {
-  const plain = withoutTokens(name)
+  const plain = (endsWithFile(name) ? name : withoutTokens(name))
     .replaceAll(/[`'"]/g, '')
     .replaceAll(/[\s\p{C}]+/gu, ' ')
     .trim();
