@@ -11,7 +11,7 @@ interface Session {
   readonly config: 'parser' | 'typed' | 'editor' | 'project';
   /** The module URL of the plugin that has the config. */
   readonly plugin?: string;
-  /** Further edits of the first file, with a save and a reading of the heap for each hundred. */
+  /** Further saves of the files in turn, with a reading of the heap for each fifty. */
   readonly edits?: number;
 }
 
@@ -44,7 +44,7 @@ export async function compareTyping(root: string, base: string | undefined, edit
   console.log('CPU milliseconds; a keystroke and a save are medians');
   console.table(Object.fromEntries(Object.entries(costs).map(([name, one]) => [name, rowOf(one, parser)])));
   const { heaps } = costs.editor;
-  if (heaps.length > 0) console.log(`live heap under editor after each 100 edits: ${heaps.map(Math.round).join(', ')} MB`);
+  if (heaps.length > 0) console.log(`live heap under editor after each 50 saves: ${heaps.map(Math.round).join(', ')} MB`);
 }
 
 function isWorthTyping(file: string): boolean {

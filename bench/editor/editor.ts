@@ -12,7 +12,7 @@ import { chooseFiles, LIBRARY, startWithPlugin } from './setup.ts';
 
 const USAGE = `npm run bench -- editor DIR…    compares keystrokes and saves with the parser and typed typescript-eslint
   --base CHECKOUT   also measure configs.editor of another built checkout
-  --edits N         read the heap over N more edits (default: 500)
+  --edits N         read the heap over N more saves (default: 300)
   --rounds N        instead, save 20 files N times in the ESLint language server, and compare with a cold check`;
 const CLI = path.resolve(import.meta.dirname, '../../dist/cli.js');
 const NOT_COPIED = new Set(['node_modules', '.git', 'fallacies-baseline.json']);
@@ -21,7 +21,7 @@ export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args,
     allowPositionals: true,
-    options: { base: { type: 'string' }, edits: { type: 'string', default: '500' }, rounds: { type: 'string' } },
+    options: { base: { type: 'string' }, edits: { type: 'string', default: '300' }, rounds: { type: 'string' } },
   });
   if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.rounds ?? '1') || !/^\d+$/.test(values.edits)) throw new Error(USAGE);
   for (const [index, directory] of positionals.entries()) {

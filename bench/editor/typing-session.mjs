@@ -7,7 +7,7 @@ import tseslint from 'typescript-eslint';
 
 const KEYSTROKES = 12;
 const SAVES = 2;
-const EDITS_PER_READING = 100;
+const EDITS_PER_READING = 50;
 const { root, files, config, plugin, edits = 0 } = JSON.parse(process.argv[2]);
 
 async function configs() {
@@ -47,8 +47,8 @@ for (const [place, text] of originals) {
   }
 }
 for (let edit = 1; edit <= edits; edit += 1) {
-  const [[place, text]] = originals;
-  if (edit % EDITS_PER_READING === 1) writeFileSync(place, typed(text, count));
+  const [place, text] = originals[edit % originals.length];
+  writeFileSync(place, typed(text, count));
   await lint(place, typed(text, ++count));
   if (edit % EDITS_PER_READING !== 0) continue;
   globalThis.gc();

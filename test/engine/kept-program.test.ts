@@ -1,0 +1,72 @@
+/** A workspace that keeps its program must judge every file as a fresh run does, whatever was edited. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import fc from 'fast-check';
+import { afterEach, expect, it, vi } from 'vitest';
+import { Workspace } from '../../src/engine/index.ts';
+import type { Analysis } from '../../src/index.ts';
+import { Ledger } from '../../src/link/query/ledger.ts';
+
+const numRuns = Number(process.env.PROPERTY_RUNS ?? 8);
+const seed = Number(process.env.PROPERTY_SEED ?? 1);
+const EDITS_PER_RUN = 3;
+
+const replacing = (pattern: RegExp, by: (found: string) => string) => (text: string, choice: number) => {
+  const all = [...text.matchAll(pattern)];
+  const chosen = all.at(choice % all.length)?.index;
+  return `${text.replaceAll(pattern, (found, index) => (index === chosen ? by(found) : found))}\n`;
+};
+const EDITS: Record<string, (text: string, choice: number) => string> = {
+  restore: (text) => text,
+  shift: (text) => `const moved = String(1);\n${text}`,
+  empty: () => 'export {};\n',
+  numbers: (text, choice) => text.replaceAll(/(?<=[:=(,] ?)\d[\d_]*\b/g, ['0', '1', '7', '900000'][choice % 4]),
+  setDefault: (text) => `${text}\nrequire('axios').defaults.timeout = 4000;\n`,
+  dropStatement: replacing(/^\s+(?:await|return|throw|this\.).*;$/gm, () => ';'),
+  rename: replacing(/(?:export (?:async )?(?:function|const|class)|async) \w+/g, (found) => `${found}Old`),
+  addCall: replacing(
+    /^\s+(?:const \w+ = )?await /gm,
+    (found) => `\nawait fetch('https://rates.shop.io/v1', { method: 'POST' });\n${found}`,
+  ),
+  dropParent: replacing(/ (?:extends|implements) \w+(?= \{)/g, () => ''),
+};
+
+const rowsOf = ({ judgements, findings, hotspots, warnings }: Analysis) =>
+  [judgements, findings, hotspots, warnings].flatMap((list) => list.map((one) => JSON.stringify(one))).sort();
+
+/** The kept and the fresh results after each batch of edits. */
+function* session(name: string) {
+  const root = path.resolve(import.meta.dirname, '../../fixtures/repositories', name);
+  const options = { root, contexts: ['server'], preset: 'all', hotspots: true } as const;
+  const [kept, fresh] = [new Workspace(options, { keepsProgram: true }), new Workspace(options)];
+  const files = [...kept.revision.paths];
+  const judgeKept = () => rowsOf(kept.revision.analyseFiles({ files, hotspotsAnsweredBy: 'all-files' }));
+  judgeKept();
+  const edit = fc.noBias(fc.tuple(fc.constantFrom(...files), fc.constantFrom(...Object.keys(EDITS)), fc.nat(99)));
+  for (const edits of fc.sample(fc.array(edit, { minLength: EDITS_PER_RUN, maxLength: EDITS_PER_RUN }), { numRuns, seed })) {
+    for (const [file, kind, choice] of edits) {
+      const text = EDITS[kind](readFileSync(path.join(root, file), 'utf8'), choice);
+      for (const workspace of [kept, fresh]) workspace.update(file, text);
+    }
+    yield { edits: edits.join(' '), kept: judgeKept(), fresh: rowsOf(fresh.revision.analyse()) };
+  }
+}
+
+afterEach(() => vi.restoreAllMocks());
+
+it.each(['bullmq-worker', 'commonjs-legacy', 'express-payments', 'fastify-catalog'])(
+  'equals a fresh run after random edits of %s',
+  (name) => {
+    const continued = vi.spyOn(Ledger.prototype, 'edit');
+    for (const { edits, kept, fresh } of session(name)) expect(kept, edits).toEqual(fresh);
+    expect(continued.mock.calls.length).toBeGreaterThan(numRuns / 2);
+  },
+  numRuns * 15_000,
+);
+
+it('differs from a fresh run if an edit outdates nothing', () => {
+  vi.spyOn(Ledger.prototype, 'edit').mockReturnValue();
+  expect(() => {
+    for (const { kept, fresh } of session('bullmq-worker')) expect(kept).toEqual(fresh);
+  }).toThrow('to deeply equal');
+});
