@@ -1,11 +1,11 @@
-import type { Cure, VariantProof } from '../rules/cures.ts';
+import type { Cure, VariantProof } from '../rules/shared/advice/cures.ts';
 
 /** The text of docs/cures.md. */
 export function curesPage(cures: Readonly<Record<string, Cure>>): string {
   const all = Object.values(cures);
   return `# Cures
 
-<!-- Generated from rules/cures.ts by \`npm run generate\`. -->
+<!-- Generated from rules/shared/advice/cures.ts by \`npm run generate\`. -->
 
 A cure is a local edit, or says what must hold. This page lists every text, with the condition under which it works. The [rule pages](rules.md) have examples and
 alternatives, and [timeout advice](advice.md) has its own page.

@@ -1,7 +1,7 @@
 // Writes the generated pages under docs/. `--check` writes nothing and fails when one is out of date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { guidelines } from '../checklist/index.ts';
-import { cures } from '../rules/cures.ts';
+import { cures } from '../rules/shared/advice/cures.ts';
 import { rules } from '../rules/registry.ts';
 import { catalog } from '../src/catalog/index.ts';
 import { catalogPage } from './catalog-page/page.ts';

@@ -13,7 +13,7 @@ if (id === undefined || !/^(require|no|propagate|prefer)(-[a-z0-9]+)+$/.test(id)
 }
 
 const files = {
-  [`rules/${id}/index.ts`]: `import { defineRule } from '../define-rule.ts';
+  [`rules/${id}/index.ts`]: `import { defineRule } from '../shared/core/define-rule.ts';
 
 export default defineRule({
   id: '${id}',

@@ -1,4 +1,4 @@
-import type { Rule } from '../rules/define-rule.ts';
+import type { Rule } from '../rules/shared/core/define-rule.ts';
 
 interface Hazard {
   readonly title: string;

@@ -7,6 +7,6 @@ export const { configs, meta, rules } = plugin;
 export { analyse, buildReview, nodeAt, openWorkspace, toChecklist, type AnalyseOptions, type HotspotSite, type ProjectOptions, type RenderedManifests, type Workspace } from './api/index.ts';
 export { InputError } from './base/input-error.ts';
 export type * from './engine/result.ts';
-export type * from '../rules/finding.ts';
+export type * from '../rules/shared/core/finding.ts';
 export type * from '../checklist/index.ts';
 export type * from './link/program-facts.ts';

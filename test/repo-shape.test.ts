@@ -29,7 +29,7 @@ const labFiles = readdirSync(path.join(root, 'lab')).map((name) => `lab/${name}`
 const code = [...source, ...[...filesUnder('test', 'scripts', 'bench', ...labFolders), ...labFiles].filter(isCode)];
 
 describe('a rule', () => {
-  const ids = folders('rules');
+  const ids = folders('rules').filter((name) => name !== 'shared');
 
   it('stands in the registry under the name of its folder', () => {
     expect(rules.map((rule) => rule.id)).toEqual(ids);

@@ -1,7 +1,7 @@
 /** Scores the sites of a scenario, such as a payment webhook, in many small services. */
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import { fileName } from './read-labels.ts';
 
 export const SCENARIOS = ['money', 'leases', 'sync'] as const;

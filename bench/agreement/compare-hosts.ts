@@ -1,8 +1,8 @@
 import type { ESLint } from 'eslint';
 import { MOVES } from '../../src/contexts/index.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
-import type { Judgement } from '../../rules/finding.ts';
-import { briefOf } from '../../rules/message-parts.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
+import { briefOf } from '../../rules/shared/advice/message-parts.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
 import { judgeOpen } from './judge-open.ts';

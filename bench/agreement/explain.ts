@@ -1,6 +1,6 @@
 import { rules } from '../../rules/registry.ts';
-import type { Judgement } from '../../rules/finding.ts';
-import { briefOf } from '../../rules/message-parts.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
+import { briefOf } from '../../rules/shared/advice/message-parts.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { createFileHost } from '../../src/discover/index.ts';
 import { judge, World, type ChosenRule } from '../../src/engine/index.ts';

@@ -1,5 +1,5 @@
 import { rules } from '../../rules/registry.ts';
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { judge, Workspace } from '../../src/engine/index.ts';
 
 /** Every verdict over some files as an editor's host reaches it: each file by itself, others read when an answer needs them. */

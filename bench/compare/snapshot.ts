@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ESLint } from 'eslint';
-import type { FileContext, Finding, Judgement } from '../../rules/finding.ts';
+import type { FileContext, Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 

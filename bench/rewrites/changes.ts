@@ -1,4 +1,4 @@
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 
 export type Found = Pick<Judgement, 'rule' | 'location'>;
 

@@ -1,4 +1,4 @@
-import type { Finding, Suppression } from '../../rules/finding.ts';
+import type { Finding, Suppression } from '../../rules/shared/core/finding.ts';
 
 /** Accepted is what is suppressed with who, why and until when, and that day is not over. */
 export function isAccepted({ suppression }: Finding, date: string): boolean {

@@ -1,5 +1,5 @@
 /** Which failing evidence a reviewer has dismissed. */
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import { riskOfRule } from '../guidelines/risk-kinds.ts';
 import { placeOf } from '../model/place.ts';
 import type { Evidence, Place, TriageEntry } from '../model/review.ts';

@@ -1,7 +1,7 @@
 /** Groups the hotspots that ask the same question, so that a person is asked once. */
-import type { Hotspot, Stakes } from '../../rules/finding.ts';
-import { rankOf } from '../../rules/hotspot-sources.ts';
-import { compareStakes } from '../../rules/ranking.ts';
+import type { Hotspot, Stakes } from '../../rules/shared/core/finding.ts';
+import { rankOf } from '../../rules/shared/hotspots/hotspot-sources.ts';
+import { compareStakes } from '../../rules/shared/harm/ranking.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
 import type { Review, ReviewedHotspot } from '../model/review.ts';
 

@@ -1,6 +1,6 @@
 /** Which hotspots are settled, and what that adds to the evidence. */
-import type { Hotspot } from '../../rules/finding.ts';
-import { rankOf } from '../../rules/hotspot-sources.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { rankOf } from '../../rules/shared/hotspots/hotspot-sources.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { AnswersFile, CitedLines, Evidence, HotspotAnswer, Place, ReviewedHotspot, ReviewedHotspotAnswer } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';

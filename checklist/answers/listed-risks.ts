@@ -3,7 +3,7 @@
  * A risk that cites `a.ts:4` and `b.ts:9` is listed when either file is checked, with the checked file's place first.
  */
 import { hash } from 'node:crypto';
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
 import { isLost, withCurrentPlaces } from './cited-code.ts';

@@ -1,5 +1,5 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
-import type { Hotspot, Severity, Stakes } from '../../rules/finding.ts';
+import type { Hotspot, Severity, Stakes } from '../../rules/shared/core/finding.ts';
 import { guidelines } from '../guidelines/index.ts';
 import type { Item } from '../guidelines/item.ts';
 import { numberClash, numbersOf } from '../model/numbers.ts';

@@ -1,5 +1,5 @@
 /** The open places that a branch adds or reopens, without a whole review of either side. */
-import type { Finding, Hotspot } from '../../rules/finding.ts';
+import type { Finding, Hotspot } from '../../rules/shared/core/finding.ts';
 import { pair, type Exists, type Round } from '../../src/baseline/index.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import type { SystemModel } from '../../src/system/index.ts';

@@ -1,5 +1,5 @@
 /** Which places two versions of the code share. Answers regroup the page, so its rows, workers and hotspots are paired one by one. */
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { Exists, Round } from '../../src/baseline/index.ts';
 import { placeOf } from '../model/place.ts';
 import type { NewPlace, PageQuestion, QuestionPlace } from '../model/review.ts';

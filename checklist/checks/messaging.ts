@@ -1,5 +1,5 @@
 /** Checks of consumers and their queues, and of handlers that both write to a database and publish. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import { resultOf } from '../../src/base/recording.ts';
 import type { ConsumerModel, ServiceModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';

@@ -1,5 +1,5 @@
 /** Checks of the retries that the rules skip or tolerate: library defaults, broker redelivery and mesh retries. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import type { ConsumerModel, DependencyModel, Line, ServiceModel } from '../../src/system/index.ts';
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';

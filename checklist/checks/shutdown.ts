@@ -1,5 +1,5 @@
 /** Checks the shutdown code of a service, and compares its duration with the platform's grace period. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import { shellOf, stopSignalOf, type ServiceModel, type Workload } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';

@@ -1,5 +1,5 @@
 /** Compares the worst-case duration of each entry point with the time limits of its callers and its platform. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence } from '../model/review.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { RemoteLatency } from '../../src/link/program-facts.ts';
 import type { Latency } from '../model/review.ts';
 

@@ -1,4 +1,4 @@
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Deadline, DeadlineSite } from '../../src/link/program-facts.ts';
 import { compareText } from '../model/place.ts';
 import type { Timeout } from '../model/review.ts';

@@ -1,5 +1,5 @@
 /** Says in plain words how `verdicts/judge-item.ts` decides an item, for `explain` and docs/checklist.md. */
-import { SOURCES } from '../../rules/hotspot-sources.ts';
+import { SOURCES } from '../../rules/shared/hotspots/hotspot-sources.ts';
 import { rules } from '../../rules/registry.ts';
 import type { CheckName, Item, RuleAnswer, SiteKind } from './item.ts';
 import { anyOf, scopeOf } from './preconditions.ts';
@@ -62,7 +62,7 @@ const PASSING_SITES: Readonly<Record<SiteKind, string>> = {
   'peer-address': 'the address of a peer',
 };
 
-/** The rules that `rules/hotspots.ts` asks about under a source, besides those of the source's own questions. */
+/** The rules that `rules/shared/hotspots/hotspots.ts` asks about under a source, besides those of the source's own questions. */
 const ALSO_ASKED: Readonly<Partial<Record<string, readonly string[]>>> = { 'status-claim': ['no-check-then-act', 'require-fencing'] };
 
 /** The parts that apply to the item, in reading order. `showRule` formats a rule id, for example as a link. */

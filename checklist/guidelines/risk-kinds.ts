@@ -1,5 +1,5 @@
 /** The kinds of failure that a review reports as risks. */
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 import type { SystemRisk } from '../model/review.ts';
 
 export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'practice'> {

@@ -1,6 +1,6 @@
 /** The numbers behind the labels R1, D1 and A1. */
-import type { Severity, Stakes } from '../../rules/finding.ts';
-import { compareStakes } from '../../rules/ranking.ts';
+import type { Severity, Stakes } from '../../rules/shared/core/finding.ts';
+import { compareStakes } from '../../rules/shared/harm/ranking.ts';
 import { compareText } from './place.ts';
 import type { RetiredNumber } from './review-answers.ts';
 import { severities } from './severity.ts';

@@ -1,5 +1,5 @@
 /** The parts of a review that come from `design-review.yml`. */
-import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Severity, Stakes } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { ResolvedCitation } from './review-citations.ts';
 import type { ActionTerms, DecisionTexts, DependencyTexts, DependencyUse, MeetingVerdict, RatingTexts } from './review-conclusion.ts';

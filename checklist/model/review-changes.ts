@@ -1,6 +1,6 @@
 /** The parts of a review that compare it with an earlier one. */
 import type { CitedLines } from './review-citations.ts';
-import type { Severity } from '../../rules/finding.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { Outcome } from './review-answers.ts';
 import type { MeetingVerdict, Rating } from './review-conclusion.ts';

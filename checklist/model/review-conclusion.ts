@@ -1,5 +1,5 @@
 /** What a reviewer concluded: a recommendation, decisions for the team, and a rating of each guideline. All texts are untrusted. */
-import type { Severity } from '../../rules/finding.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { ResolvedCitation } from './review-citations.ts';
 

@@ -1,5 +1,5 @@
 /** What reviewers add to a review: their risks, their decisions on the risks of the analysis, and the actions. */
-import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Severity, Stakes } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { Assignment, Outcome, TriageEntry } from './review-answers.ts';
 import type { ResolvedCitation } from './review-citations.ts';

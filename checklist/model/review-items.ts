@@ -1,5 +1,5 @@
 /** The parts of a review that give the verdicts of the checklist, with their evidence. */
-import type { Hotspot, Severity } from '../../rules/finding.ts';
+import type { Hotspot, Severity } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { GuidelineRating } from './review-conclusion.ts';
 

@@ -1,5 +1,5 @@
 /** What the checklist page says under each guideline: problems and questions, each with its places. */
-import type { Severity } from '../../rules/finding.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 
 /** A question that the meeting decides. */

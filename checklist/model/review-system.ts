@@ -1,5 +1,5 @@
 /** The parts of a review that describe the system as a whole: services, peers, risks, blind spots and questions. */
-import type { Severity, Stakes } from '../../rules/finding.ts';
+import type { Severity, Stakes } from '../../rules/shared/core/finding.ts';
 import type { Place } from './place.ts';
 import type { TriageEntry } from './review-answers.ts';
 import type { Dependency, EntryPoint, Latency, Retry, Timeout } from './review-tables.ts';

@@ -1,5 +1,5 @@
 /** The tables of a review: findings by cause, dependencies, entry points, locks and what was analysed. */
-import type { Fallacy, FileContext, Severity } from '../../rules/finding.ts';
+import type { Fallacy, FileContext, Severity } from '../../rules/shared/core/finding.ts';
 import type { Coverage, RetryConstruct } from '../../src/link/program-facts.ts';
 import type { Place } from './place.ts';
 

@@ -1,4 +1,4 @@
-import type { Severity } from '../../rules/finding.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 
 /** Worst first. */
 export const severities = ['critical', 'high', 'medium', 'low'] as const satisfies readonly Severity[];

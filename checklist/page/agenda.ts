@@ -1,6 +1,6 @@
 /** "Start here": the top of the open work, and the places where money moves. */
-import type { Hotspot } from '../../rules/finding.ts';
-import { consequenceOf, paysWithoutKey } from '../../rules/meeting-order.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { consequenceOf, paysWithoutKey } from '../../rules/shared/hotspots/meeting-order.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';

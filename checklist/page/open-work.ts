@@ -1,5 +1,5 @@
 /** The one ranked list of what a review leaves open. It reads only the review's JSON, so it serves the reports of every release. */
-import { compareStakes } from '../../rules/ranking.ts';
+import { compareStakes } from '../../rules/shared/harm/ranking.ts';
 import { comparePlaces } from '../model/place.ts';
 import type { OpenWork, Review, ReviewerRisk, SystemRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';

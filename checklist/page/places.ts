@@ -1,5 +1,5 @@
 /** Words the workers, hotspots and ignored findings as places of the page. */
-import { rankOf } from '../../rules/hotspot-sources.ts';
+import { rankOf } from '../../rules/shared/hotspots/hotspot-sources.ts';
 import { withoutTokens } from '../../src/base/route-tokens.ts';
 import { missingFrom } from '../answers/accepted.ts';
 import type { Settlement } from '../answers/hotspots.ts';

@@ -1,6 +1,6 @@
 /** The problems that the rules found: one for each kind of risk, in the words of its findings. */
-import type { Finding } from '../../rules/finding.ts';
-import { compareUrgency } from '../../rules/ranking.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
+import { compareUrgency } from '../../rules/shared/harm/ranking.ts';
 import { adviceOf } from '../../src/base/advice.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { joinLines, labelled } from '../model/labelled-lines.ts';

@@ -1,5 +1,5 @@
 /** The project's own retries, whatever their verdict. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
 import { placeOf } from '../model/place.ts';
 import type { PageTable } from '../model/review.ts';

@@ -1,4 +1,4 @@
-import type { Finding, Judgement } from '../../rules/finding.ts';
+import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { siteKey } from '../model/place.ts';
 import { groupByCause, type Cause } from './root-cause.ts';
 

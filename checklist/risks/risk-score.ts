@@ -1,7 +1,7 @@
 /** Gives a risk its stakes and score. The weights are a judgement, and README.md lists them. */
-import type { Stakes } from '../../rules/finding.ts';
-import { harmOf } from '../../rules/harms.ts';
-import { compareHarm, SEVERITY_WEIGHT, type Priority } from '../../rules/ranking.ts';
+import type { Stakes } from '../../rules/shared/core/finding.ts';
+import { harmOf } from '../../rules/shared/harm/harms.ts';
+import { compareHarm, SEVERITY_WEIGHT, type Priority } from '../../rules/shared/harm/ranking.ts';
 import type { RiskScore, SystemRisk } from '../model/review.ts';
 import type { RiskSite } from './risk-sites.ts';
 

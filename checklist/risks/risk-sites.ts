@@ -1,5 +1,5 @@
 /** Joins failing evidence to the system: its service, the entry points that reach it, and its peer. */
-import type { Finding, Judgement } from '../../rules/finding.ts';
+import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import type { Location } from '../../src/link/index.ts';
 import type { CodeContext, PeerCall } from '../../src/recognisers/index.ts';
 import type { DependencyModel, Peer, ServiceModel } from '../../src/system/index.ts';

@@ -1,4 +1,4 @@
-import type { Fallacy, Finding } from '../../rules/finding.ts';
+import type { Fallacy, Finding } from '../../rules/shared/core/finding.ts';
 import { isAccepted } from '../answers/accepted.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
 import type { FallacyCount, Risk } from '../model/review.ts';

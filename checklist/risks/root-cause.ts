@@ -1,4 +1,4 @@
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import { siteKey } from '../model/place.ts';
 

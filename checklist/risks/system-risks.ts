@@ -1,5 +1,5 @@
 /** Groups the failing evidence of all items into distinct risks, and scores them. */
-import { compareUrgency } from '../../rules/ranking.ts';
+import { compareUrgency } from '../../rules/shared/harm/ranking.ts';
 import { adviceOf } from '../../src/base/advice.ts';
 import type { AddressFinder } from '../answers/covers.ts';
 import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';

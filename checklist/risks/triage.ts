@@ -1,5 +1,5 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
-import { whatOf } from '../../rules/message-parts.ts';
+import { whatOf } from '../../rules/shared/advice/message-parts.ts';
 import { assignmentOf, isAssigned } from '../answers/assignment.ts';
 import { citationsOf, missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';

@@ -1,4 +1,4 @@
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import type { DeadlineSite, FileSites } from '../../src/link/index.ts';
 import { lazySites } from '../../src/recognisers/index.ts';
 import { callsOfSites } from '../dependencies/calls-of-site.ts';

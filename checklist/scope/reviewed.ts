@@ -1,5 +1,5 @@
-import type { FileContext, Finding, Judgement } from '../../rules/finding.ts';
-import { renumbered } from '../../rules/ranking.ts';
+import type { FileContext, Finding, Judgement } from '../../rules/shared/core/finding.ts';
+import { renumbered } from '../../rules/shared/harm/ranking.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import type { DeadlineSite, FileSites, Location } from '../../src/link/program-facts.ts';
 import type { InventoryPlaces, ListedPlace } from '../../src/recognisers/index.ts';

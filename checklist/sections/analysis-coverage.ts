@@ -1,4 +1,4 @@
-import type { FileContext, Judgement } from '../../rules/finding.ts';
+import type { FileContext, Judgement } from '../../rules/shared/core/finding.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import { comparePlaces, compareText, placeOf } from '../model/place.ts';
 import type { ContextCount, ContextFindings, LookedAt, RuleCount, UnknownReason } from '../model/review.ts';

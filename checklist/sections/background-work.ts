@@ -1,5 +1,5 @@
 /** The table of pollers, and of the claims and stored retries that no poller drives. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { BackgroundDriver, BackgroundSite, Location, RetryConstruct } from '../../src/link/program-facts.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
 import type { BackgroundFact, BackgroundWork } from '../model/review.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { EntryLatency } from '../../src/link/program-facts.ts';
 import { qualified, qualifiersOf, type TimeLimit } from '../../src/system/index.ts';
 import { RANK, textOf } from '../dependencies/latency.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { FileSites, LeaderLease, LockAcquisition } from '../../src/link/program-facts.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Lock } from '../model/review.ts';

@@ -1,5 +1,5 @@
 /** The open hotspots that are most worth a meeting's time, for `Review.meeting`. */
-import { compareForMeeting, consequenceOf } from '../../rules/meeting-order.ts';
+import { compareForMeeting, consequenceOf } from '../../rules/shared/hotspots/meeting-order.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import { comparePlaces, placeOf, siteKey } from '../model/place.ts';
 import type { MeetingQuestion, ReviewedHotspot, SystemRisk } from '../model/review.ts';

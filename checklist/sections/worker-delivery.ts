@@ -1,5 +1,5 @@
 /** The cells that say what starts a worker, how often it is retried, and where a failure ends. */
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { JobPolicy, EntryWork } from '../../src/recognisers/index.ts';
 import type { Acknowledgement, WebhookSite } from '../../src/link/program-facts.ts';
 import type { ConsumerModel } from '../../src/system/index.ts';

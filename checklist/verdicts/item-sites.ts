@@ -1,4 +1,4 @@
-import type { Finding, Judgement, Suppression } from '../../rules/finding.ts';
+import type { Finding, Judgement, Suppression } from '../../rules/shared/core/finding.ts';
 import { missingFrom } from '../answers/accepted.ts';
 import { withDismissal } from '../answers/dismissals.ts';
 import { hotspotEvidence } from '../answers/hotspots.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../rules/define-rule.ts';
+import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Deadline } from '../../src/link/program-facts.ts';
 import type { LeanName } from '../guidelines/item.ts';
 import type { Lean } from '../model/review.ts';

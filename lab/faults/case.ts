@@ -37,7 +37,7 @@ export type Operation = (id: string) => PromiseLike<unknown>;
 export type Form = (setup: Setup) => Operation | Promise<Operation>;
 
 export interface FaultCase {
-  /** Keys of `cures` in rules/cures.ts. */
+  /** Keys of `cures` in rules/shared/advice/cures.ts. */
   readonly cures: readonly string[];
   readonly packages: readonly PackageName[];
   /** The versions of Node that its packages need. */

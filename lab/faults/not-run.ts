@@ -1,4 +1,4 @@
-/** The cures of rules/cures.ts that have neither a case nor trials in lab/progress. A test fails for one that is missing here. */
+/** The cures of rules/shared/advice/cures.ts that have neither a case nor trials in lab/progress. A test fails for one that is missing here. */
 
 const COORDINATION = 'It needs etcd, ZooKeeper or Consul, which this command does not start.';
 const NO_CODE = 'It names a design, and no code to run.';

@@ -1,4 +1,4 @@
-/** Which code stands for which text of rules/cures.ts. */
+/** Which code stands for which text of rules/shared/advice/cures.ts. */
 import * as forms from './forms.ts';
 import { logged, wrapped } from './http-forms.ts';
 import type { Form, Trial } from './trials.ts';
@@ -82,13 +82,13 @@ export const subjects: Readonly<Record<string, Subject>> = {
   },
   'safe-methods-read': {
     texts: [],
-    noteIn: 'rules/retry-notes.ts',
+    noteIn: 'rules/shared/advice/retry-notes.ts',
     control: wrapped('GET', ['GET', 'POST']),
     cure: wrapped('GET', ['GET']),
   },
   'safe-methods-write': {
     texts: [],
-    noteIn: 'rules/retry-notes.ts',
+    noteIn: 'rules/shared/advice/retry-notes.ts',
     control: wrapped('POST', ['GET', 'POST']),
     cure: wrapped('POST', ['GET']),
     costs: { redelivery: 'callers then handle a failed write' },

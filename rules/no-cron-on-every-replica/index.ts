@@ -1,7 +1,7 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { Note, RepeatedWrite, ScheduleSite } from '../../src/link/program-facts.ts';
-import { severityOfRepeat } from '../repeat-severity.ts';
+import { severityOfRepeat } from '../shared/harm/repeat-severity.ts';
 
 const REMOTE_WORK: ReadonlySet<RepeatedWrite['kind']> = new Set(['payment', 'bulk', 'message']);
 const OUTBOX: Note = {

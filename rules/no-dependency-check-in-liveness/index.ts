@@ -1,5 +1,5 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LivenessCheck } from '../../src/link/program-facts.ts';
 
 export default defineRule<object, 'dependency'>({

@@ -1,6 +1,6 @@
 /** How to fail a message with each library. */
 import type { Acknowledgement, Note, WebhookSite } from '../../src/link/program-facts.ts';
-import { cures } from '../cures.ts';
+import { cures } from '../shared/advice/cures.ts';
 
 const REPORT: Note = { tag: 'failed message', text: cures.failMessage.fix };
 const STOPS: Note = {

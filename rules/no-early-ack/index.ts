@@ -1,8 +1,8 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { Acknowledgement, WebhookSite } from '../../src/link/program-facts.ts';
-import { retryNotes } from '../retry-notes.ts';
-import { judgeWebhook } from '../webhooks.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
+import { judgeWebhook } from '../shared/judges/webhooks.ts';
 import { errorResultNotes, failureNotes, redeliveryNotes, swallowedAdvice } from './advice.ts';
 
 export type MessageId = 'webhook' | 'webhookBeforeWork' | 'webhookErrorResult' | 'onDelivery' | 'beforeWork' | 'notAwaited' | 'swallowed';

@@ -1,5 +1,5 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { FileSites, Note, PublishSite, UnfinishedWork } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'floating' | 'leftRunning' | 'afterResponse' | 'logger';

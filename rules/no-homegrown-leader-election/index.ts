@@ -1,6 +1,6 @@
-import { cures } from '../cures.ts';
-import { FENCE, LEADER_DEADLINE } from '../lock-notes.ts';
-import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { FENCE, LEADER_DEADLINE } from '../shared/advice/lock-notes.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LockAcquisition } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'lease' | 'row';

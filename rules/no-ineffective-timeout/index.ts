@@ -1,5 +1,5 @@
-import { breaks, defineRule, holds, type SiteVerdict } from '../define-rule.ts';
-import { aboveWait, withinFunctionLimit } from '../function-limit.ts';
+import { breaks, defineRule, holds, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { aboveWait, withinFunctionLimit } from '../shared/advice/function-limit.ts';
 import { withSuggestedTimeout } from '../../src/link/index.ts';
 import type { DeadlineSite, IneffectiveOption } from '../../src/link/program-facts.ts';
 

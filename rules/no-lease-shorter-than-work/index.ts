@@ -1,7 +1,7 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LockAcquisition, SectionTime, TwoStepLock } from '../../src/link/program-facts.ts';
-import { judgeLocks } from '../verdicts.ts';
+import { judgeLocks } from '../shared/core/verdicts.ts';
 
 export type MessageId = 'longer' | 'endless';
 

@@ -1,6 +1,6 @@
-import { cures } from '../cures.ts';
-import { quoted } from '../code-names.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { quoted } from '../shared/advice/code-names.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { ReadModifyWrite } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'rows' | 'keys' | 'kv' | 'd1' | 'supabase' | 'dynamodb' | 'etcd' | 'zookeeper' | 'consul' | 'compared';

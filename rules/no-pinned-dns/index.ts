@@ -1,6 +1,6 @@
-import { cures } from '../cures.ts';
-import { defineRule } from '../define-rule.ts';
-import { judgeUsage } from '../usage.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { defineRule } from '../shared/core/define-rule.ts';
+import { judgeUsage } from '../shared/judges/usage.ts';
 
 export type MessageId = 'pinned' | 'pinnedInstance';
 

@@ -1,6 +1,6 @@
-import { quoted, targetOf } from '../code-names.ts';
-import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { quoted, targetOf } from '../shared/advice/code-names.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, fill, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { CallLoop, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'perElement';

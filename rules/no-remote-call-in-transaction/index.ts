@@ -1,8 +1,8 @@
-import { targetOf } from '../code-names.ts';
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { targetOf } from '../shared/advice/code-names.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LeavingCall, LockAcquisition, Note, TransactionSite } from '../../src/link/program-facts.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 export interface Options {
   /** Also report calls made while a distributed lock is held. */

@@ -1,6 +1,6 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import { retryNotes, throttlingNote } from '../retry-notes.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { retryNotes, throttlingNote } from '../shared/advice/retry-notes.ts';
 import type { Note, PermanentErrorRetry } from '../../src/link/program-facts.ts';
 
 type MessageId = 'all' | 'filter' | 'smtp';

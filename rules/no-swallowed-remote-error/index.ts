@@ -1,6 +1,6 @@
-import { quoted } from '../code-names.ts';
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { quoted } from '../shared/advice/code-names.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { RemoteErrorHandler } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'dropped' | 'indistinguishable';

@@ -1,6 +1,6 @@
-import { elementsOf } from '../code-names.ts';
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { elementsOf } from '../shared/advice/code-names.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { FanOut } from '../../src/link/program-facts.ts';
 
 export interface Options {

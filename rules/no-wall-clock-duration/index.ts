@@ -1,5 +1,5 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds } from '../shared/core/define-rule.ts';
 import type { Note } from '../../src/link/program-facts.ts';
 
 const SHARED_TIME: Note = { tag: 'shared time', inFix: true, text: 'Keep `Date.now()` for any time that leaves the process.' };

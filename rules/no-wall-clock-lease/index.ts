@@ -1,8 +1,8 @@
-import { cures } from '../cures.ts';
-import { quoted } from '../code-names.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { quoted } from '../shared/advice/code-names.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { ClockDecision, LockAcquisition, Note } from '../../src/link/program-facts.ts';
-import { undecidedClocks } from '../undecided-clocks.ts';
+import { undecidedClocks } from '../shared/judges/undecided-clocks.ts';
 
 export type MessageId = 'lease';
 

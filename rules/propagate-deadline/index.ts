@@ -1,5 +1,5 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { DeadlineHandOff } from '../../src/link/program-facts.ts';
 
 type MessageId = 'signal' | 'time';

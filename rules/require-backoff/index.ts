@@ -1,9 +1,9 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import { lowIfPerProcess } from '../low-severity.ts';
-import { retryNotes, withMeans } from '../retry-notes.ts';
-import { whySlowEnough } from '../slow-retries.ts';
-import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../stored-retries.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { lowIfPerProcess } from '../shared/harm/low-severity.ts';
+import { retryNotes, withMeans } from '../shared/advice/retry-notes.ts';
+import { whySlowEnough } from '../shared/judges/slow-retries.ts';
+import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../shared/judges/stored-retries.ts';
 import type { Delay, RetryConstruct, StoredRetry } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'none' | 'partly' | 'seconds' | 'constant' | 'random' | 'branch' | 'spent';

@@ -1,7 +1,7 @@
 /** Chooses the guard that fits a write under an expiring lock. */
 import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
-import { cures } from '../cures.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 const LIMIT: Note = {
   tag: 'limit',

@@ -1,11 +1,11 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LateFinish, LockAcquisition, Related, SectionEffect, TwoStepLock } from '../../src/link/program-facts.ts';
-import type { Severity } from '../finding.ts';
-import { isKv } from '../kv-locks.ts';
-import { FENCE } from '../lock-notes.ts';
-import { namedWrite } from '../named-write.ts';
-import { judgeLocks } from '../verdicts.ts';
+import type { Severity } from '../shared/core/finding.ts';
+import { isKv } from '../shared/judges/kv-locks.ts';
+import { FENCE } from '../shared/advice/lock-notes.ts';
+import { namedWrite } from '../shared/advice/named-write.ts';
+import { judgeLocks } from '../shared/core/verdicts.ts';
 import { adviceFor } from './advice.ts';
 
 export type MessageId =

@@ -1,5 +1,5 @@
-import { defineRule } from '../define-rule.ts';
-import { judgeUsage } from '../usage.ts';
+import { defineRule } from '../shared/core/define-rule.ts';
+import { judgeUsage } from '../shared/judges/usage.ts';
 
 export type MessageId = 'unfiltered';
 

@@ -1,8 +1,8 @@
 /** The verdicts on the writes of webhooks, payment callbacks and consumers. */
 import type { Location, Note, RetryConstruct, WebhookSite } from '../../src/link/program-facts.ts';
-import { breaks, type SiteVerdict } from '../define-rule.ts';
-import { retryNotes } from '../retry-notes.ts';
-import { judgeWebhook, paymentClause } from '../webhooks.ts';
+import { breaks, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
+import { judgeWebhook, paymentClause } from '../shared/judges/webhooks.ts';
 
 type MessageId = 'webhook' | 'webhookD1' | 'movesValue' | 'overlap';
 

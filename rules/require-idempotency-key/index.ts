@@ -1,9 +1,9 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { Location, Note, RepeatedEffect, RetryConstruct } from '../../src/link/program-facts.ts';
-import { namedWrite } from '../named-write.ts';
-import { mostSevere, severityOfRepeat } from '../repeat-severity.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { namedWrite } from '../shared/advice/named-write.ts';
+import { mostSevere, severityOfRepeat } from '../shared/harm/repeat-severity.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
 import { isSame, judgeDeliveries } from './deliveries.ts';
 import { judgeJobPayments } from './job-payments.ts';
 

@@ -1,7 +1,7 @@
 /** The verdicts on the payments of jobs and schedules. */
 import type { JobPayment, Location, RetryConstruct } from '../../src/link/program-facts.ts';
-import { breaks, type SiteVerdict } from '../define-rule.ts';
-import { retryNotes } from '../retry-notes.ts';
+import { breaks, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 /** A payment that the finding on a retry lists is left to that finding. */
 export function judgeJobPayments(

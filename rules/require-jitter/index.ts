@@ -1,9 +1,9 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
-import { lowIfPerProcess, lowIfQueueOption } from '../low-severity.ts';
-import { withMeans } from '../retry-notes.ts';
-import { whySlowEnough } from '../slow-retries.ts';
-import { doubtedVerdict, judgeStoredJitter } from '../stored-retries.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { lowIfPerProcess, lowIfQueueOption } from '../shared/harm/low-severity.ts';
+import { withMeans } from '../shared/advice/retry-notes.ts';
+import { whySlowEnough } from '../shared/judges/slow-retries.ts';
+import { doubtedVerdict, judgeStoredJitter } from '../shared/judges/stored-retries.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'none' | 'branch' | 'contention';

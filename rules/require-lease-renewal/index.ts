@@ -1,7 +1,7 @@
-import { cures } from '../cures.ts';
-import { FENCE, LEADER_DEADLINE } from '../lock-notes.ts';
-import { quoted } from '../code-names.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { FENCE, LEADER_DEADLINE } from '../shared/advice/lock-notes.ts';
+import { quoted } from '../shared/advice/code-names.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LeaderLease, Unknown } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'notRenewed' | 'lossIgnored' | 'workContinues' | 'holderOverwritten' | 'updateRejected';

@@ -1,7 +1,7 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LibraryRef, LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
-import { isKv } from '../kv-locks.ts';
+import { isKv } from '../shared/judges/kv-locks.ts';
 
 export type MessageId = 'plainDelete' | 'constantOwner' | 'readThenDelete' | 'kv';
 

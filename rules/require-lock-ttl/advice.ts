@@ -1,5 +1,5 @@
 import type { LibraryRef, Note } from '../../src/link/program-facts.ts';
-import { FENCE } from '../lock-notes.ts';
+import { FENCE } from '../shared/advice/lock-notes.ts';
 
 /** By catalog id. A client ignores the syntax of the others, and then sets the key with neither NX nor a TTL. */
 const SET_OPTIONS: readonly (readonly [RegExp, string])[] = [

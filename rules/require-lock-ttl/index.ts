@@ -1,8 +1,8 @@
-import { cures } from '../cures.ts';
-import { quoted } from '../code-names.ts';
-import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../define-rule.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { quoted } from '../shared/advice/code-names.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { ClaimSite, LockAcquisition, TwoStepLock } from '../../src/link/program-facts.ts';
-import { judgeLocks } from '../verdicts.ts';
+import { judgeLocks } from '../shared/core/verdicts.ts';
 import { expiringLockExample, newExpiryNotes } from './advice.ts';
 
 export type MessageId = 'none' | 'later' | 'row' | 'session' | 'claim' | 'ignoredFlags' | 'unreadReply';

@@ -1,8 +1,8 @@
-import { cures } from '../cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../define-rule.ts';
-import { lowIfPerProcess } from '../low-severity.ts';
-import { withMeans } from '../retry-notes.ts';
-import { isSlowEnoughToRunForever } from '../slow-retries.ts';
+import { cures } from '../shared/advice/cures.ts';
+import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { lowIfPerProcess } from '../shared/harm/low-severity.ts';
+import { withMeans } from '../shared/advice/retry-notes.ts';
+import { isSlowEnoughToRunForever } from '../shared/judges/slow-retries.ts';
 import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'endless' | 'contention' | 'keeper';

@@ -1,6 +1,6 @@
-import { breaks, defineRule, duration, holds, notApplicable, sentence, unknown, type SiteVerdict } from '../define-rule.ts';
-import { withConditions } from '../fix-conditions.ts';
-import { aboveWait, withinFunctionLimit } from '../function-limit.ts';
+import { breaks, defineRule, duration, holds, notApplicable, sentence, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { withConditions } from '../shared/advice/fix-conditions.ts';
+import { aboveWait, withinFunctionLimit } from '../shared/advice/function-limit.ts';
 import { advisedMs, withDuration, withSuggestedTimeout, withUnknownDuration } from '../../src/link/index.ts';
 import type {
   ClientCall,

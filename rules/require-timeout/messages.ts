@@ -1,4 +1,4 @@
-import type { Message } from '../define-rule.ts';
+import type { Message } from '../shared/core/define-rule.ts';
 
 export type MessageId =
   | 'notInUrl'

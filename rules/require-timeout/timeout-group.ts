@@ -1,7 +1,7 @@
 /** Says how a missing timeout can be fixed together with the others of its library. */
 import { sharedTimeouts } from '../../src/link/index.ts';
 import type { DeadlineSite } from '../../src/link/program-facts.ts';
-import type { TimeoutGroup } from '../finding.ts';
+import type { TimeoutGroup } from '../shared/core/finding.ts';
 import type { MessageId } from './messages.ts';
 
 /** With the other messages, the code has a setting that would override a shared one, or needs more than a timeout. */

@@ -1,7 +1,7 @@
 /** Lists an answered hotspot again where a rule now has a finding, so that the answer stays in sight and can be changed. */
 import { fingerprintsOf, isLost, type CitedLines, type HotspotAnswer } from '../../checklist/index.ts';
-import type { Finding, Hotspot } from '../../rules/finding.ts';
-import { whatOf } from '../../rules/message-parts.ts';
+import type { Finding, Hotspot } from '../../rules/shared/core/finding.ts';
+import { whatOf } from '../../rules/shared/advice/message-parts.ts';
 import { citedMember, citesSubjectOf, isSupporting, type Citations } from '../citations/index.ts';
 import type { Location } from '../link/index.ts';
 import type { ReviewEvidence } from './review-evidence.ts';

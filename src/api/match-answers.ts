@@ -1,5 +1,5 @@
 import { fingerprintsOf, type AnswersFile, type ReviewRun } from '../../checklist/index.ts';
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { resultOf } from '../base/recording.ts';
 import { resolveAnswers, subjectOfPlace } from '../citations/index.ts';
 import type { FileSystem } from '../discover/index.ts';

@@ -1,6 +1,6 @@
 /** What a review learns from the code and the manifests, before answers, the date and the choice of a service are applied. */
 import type { Artefacts, OwningFunction, Repository } from '../../checklist/index.ts';
-import type { FileContext, Hotspot } from '../../rules/finding.ts';
+import type { FileContext, Hotspot } from '../../rules/shared/core/finding.ts';
 import type { Recording } from '../base/recording.ts';
 import type { Analysis } from '../engine/result.ts';
 import type { Inventory, KnownLiterals } from '../engine/world.ts';

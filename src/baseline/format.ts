@@ -1,4 +1,4 @@
-import type { Traits } from '../../rules/finding.ts';
+import type { Traits } from '../../rules/shared/core/finding.ts';
 
 /** Name of the baseline, in the root of the repository. */
 export const BASELINE_FILE = 'fallacies-baseline.json';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import type { BaselineEntry } from './format.ts';
 import { findingRounds, identityOf, pair, type Exists } from './pair.ts';
 

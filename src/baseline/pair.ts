@@ -1,5 +1,5 @@
 /** Pairs earlier findings with current ones, one to one. The baseline and the comparison of reviews both use it. */
-import type { Finding, Traits } from '../../rules/finding.ts';
+import type { Finding, Traits } from '../../rules/shared/core/finding.ts';
 
 /** What is known of a finding on either side. One without traits is paired by its fingerprint or key alone. */
 export interface Identity {

@@ -1,6 +1,6 @@
 /** Identifies a hotspot or finding within cited code, without the path and text that its fingerprint contains. */
 import type { Citation, QuestionPlace } from '../../checklist/index.ts';
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { hash, parseDigest, type Digest } from './digest.ts';
 import type { Outline, TokenRange } from './outline/outline.ts';
 

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, Option } from 'commander';
-import type { FileContext } from '../../rules/finding.ts';
+import type { FileContext } from '../../rules/shared/core/finding.ts';
 import { didYouMean } from '../base/nearest.ts';
 import type { Threshold } from './threshold.ts';
 

@@ -1,5 +1,5 @@
 import { reaches } from '../../checklist/index.ts';
-import type { Finding, Severity } from '../../rules/finding.ts';
+import type { Finding, Severity } from '../../rules/shared/core/finding.ts';
 import { createFileHost } from '../discover/index.ts';
 import type { Analysis, InputWarning } from '../engine/result.ts';
 import { openRepository } from '../engine/repository.ts';

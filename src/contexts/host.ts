@@ -1,4 +1,4 @@
-import type { FileContext } from '../../rules/finding.ts';
+import type { FileContext } from '../../rules/shared/core/finding.ts';
 
 /** Gives the classifier access to the repository. Paths are relative to the root, with forward slashes. */
 export interface ContextHost {

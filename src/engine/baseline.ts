@@ -1,4 +1,4 @@
-import type { Finding, Judgement } from '../../rules/finding.ts';
+import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { Baseline, BASELINE_FILE, matchBaseline, parseBaseline, unaccepted } from '../baseline/index.ts';
 import { existsIn, findOwnFile, type FileSystem, type OwnFile } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';

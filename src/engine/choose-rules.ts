@@ -1,6 +1,6 @@
 import { rules } from '../../rules/registry.ts';
-import type { Rule } from '../../rules/define-rule.ts';
-import type { Severity } from '../../rules/finding.ts';
+import type { Rule } from '../../rules/shared/core/define-rule.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 import type { AnalysisRequest } from './request.ts';
 import type { Preset } from './result.ts';
 import { ruleIdOf, type Settings } from '../settings/index.ts';

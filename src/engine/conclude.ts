@@ -1,5 +1,5 @@
-import { oneForEachCause } from '../../rules/one-cause.ts';
-import type { FileContext, Finding, Judgement } from '../../rules/finding.ts';
+import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
+import type { FileContext, Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { suggestionFor, type EditSettings } from '../edit/index.ts';
 import type { InputWarning } from './result.ts';
 import type { SourceFile } from './facts-cache.ts';

@@ -1,6 +1,6 @@
-import type { FileContext, Finding, Judgement, Suppression } from '../../rules/finding.ts';
-import type { Rule } from '../../rules/define-rule.ts';
-import { wordsOf } from '../../rules/message-parts.ts';
+import type { FileContext, Finding, Judgement, Suppression } from '../../rules/shared/core/finding.ts';
+import type { Rule } from '../../rules/shared/core/define-rule.ts';
+import { wordsOf } from '../../rules/shared/advice/message-parts.ts';
 import { rules } from '../../rules/registry.ts';
 import { baselineKey } from '../baseline/index.ts';
 import { ruleUrl } from '../base/tool.ts';

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { spansAround, type FileFacts } from '../extract/index.ts';
 import type { SourceFile } from './facts-cache.ts';
 

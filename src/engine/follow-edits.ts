@@ -1,5 +1,5 @@
 /** Pairs findings or hotspots by what only the sources of both versions show: that code left a file, or that a client was edited. */
-import type { Traits } from '../../rules/finding.ts';
+import type { Traits } from '../../rules/shared/core/finding.ts';
 import { remembering } from '../base/memoise-by-key.ts';
 import { pair, significantTokens, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Hotspot } from '../../rules/finding.ts';
-import { raiseHotspots, type HotspotInput } from '../../rules/hotspots.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { raiseHotspots, type HotspotInput } from '../../rules/shared/hotspots/hotspots.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt, fingerprints } from './fingerprint.ts';
 import { brokenIn, type JudgedFile } from './judge-files.ts';

@@ -1,5 +1,5 @@
-import type { Judgement, Severity } from '../../rules/finding.ts';
-import { oneForEachCause } from '../../rules/one-cause.ts';
+import type { Judgement, Severity } from '../../rules/shared/core/finding.ts';
+import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
 import type { FileSites } from '../link/index.ts';
 import type { ChosenRule } from './choose-rules.ts';
 import { byPlace } from './order.ts';

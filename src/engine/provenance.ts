@@ -1,5 +1,5 @@
 /** Keeps the linked program behind an analysis for a later review, without making it part of the public result. */
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { Applications } from '../contexts/index.ts';
 import type { DiskHost } from '../discover/index.ts';
 import type { UnusedCode } from '../reachability/index.ts';

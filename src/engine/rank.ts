@@ -1,8 +1,8 @@
 /** Ranks findings by harm. ESLint reports judgements, so it never runs this. */
-import type { Finding, Hotspot, Stakes } from '../../rules/finding.ts';
-import { harmOf, harmOfHotspot } from '../../rules/harms.ts';
-import { compareHarm, SEVERITY_WEIGHT, withRanks, type Priority } from '../../rules/ranking.ts';
-import { assess } from '../../rules/stakes.ts';
+import type { Finding, Hotspot, Stakes } from '../../rules/shared/core/finding.ts';
+import { harmOf, harmOfHotspot } from '../../rules/shared/harm/harms.ts';
+import { compareHarm, SEVERITY_WEIGHT, withRanks, type Priority } from '../../rules/shared/harm/ranking.ts';
+import { assess } from '../../rules/shared/harm/stakes.ts';
 import { mapWithProgress } from './progress.ts';
 import type { World } from './world.ts';
 

@@ -1,5 +1,5 @@
 import type { FileSites } from '../link/program-facts.ts';
-import type { FileContext, Finding, Hotspot, Judgement } from '../../rules/finding.ts';
+import type { FileContext, Finding, Hotspot, Judgement } from '../../rules/shared/core/finding.ts';
 
 /** What to analyse; one that matches nothing is an `InputError`. Paths are relative to the root, with forward slashes. */
 export interface AnalysisOptions {

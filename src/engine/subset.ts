@@ -1,7 +1,7 @@
 /** What other files contribute to the results of a few, so that these equal those of a full run. */
-import type { Hotspot } from '../../rules/finding.ts';
-import { rulesAnswering } from '../../rules/hotspots.ts';
-import { YIELDING_FROM_ELSEWHERE } from '../../rules/one-cause.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { rulesAnswering } from '../../rules/shared/hotspots/hotspots.ts';
+import { YIELDING_FROM_ELSEWHERE } from '../../rules/shared/core/one-cause.ts';
 import { findHotspots } from './hotspots.ts';
 import { brokenIn, type FileToJudge, type JudgedFile } from './judge-files.ts';
 import type { World } from './world.ts';

@@ -1,5 +1,5 @@
 import type { InputWarning } from './result.ts';
-import type { FileContext } from '../../rules/finding.ts';
+import type { FileContext } from '../../rules/shared/core/finding.ts';
 import { directoryOf } from '../base/directory-of.ts';
 import {
   ImportFacts,

@@ -1,6 +1,6 @@
 /** The traits by which a finding is recognised after its code was moved, renamed or edited. */
 import { createHash } from 'node:crypto';
-import type { Judgement, Traits } from '../../rules/finding.ts';
+import type { Judgement, Traits } from '../../rules/shared/core/finding.ts';
 import { significantTokens } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';

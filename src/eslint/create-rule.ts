@@ -1,6 +1,6 @@
 import { RuleCreator } from '@typescript-eslint/utils/eslint-utils';
 import type { JSONSchema, TSESLint } from '@typescript-eslint/utils';
-import type { Message, Rule } from '../../rules/define-rule.ts';
+import type { Message, Rule } from '../../rules/shared/core/define-rule.ts';
 import type { Suggestion } from '../link/index.ts';
 import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';

@@ -1,5 +1,5 @@
 /** Hotspots have a rule of their own, so that they can warn where the rule that they ask about is an error. */
-import type { Hotspot } from '../../rules/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { rules as registry } from '../../rules/registry.ts';
 import { escapeLogCommands } from '../base/log-commands.ts';
 import { chooseRules } from '../engine/index.ts';

@@ -1,4 +1,4 @@
-import type { Hotspot, Judgement } from '../../rules/finding.ts';
+import type { Hotspot, Judgement } from '../../rules/shared/core/finding.ts';
 import { escapeLogCommands } from '../base/log-commands.ts';
 import {
   brokenOnServer,

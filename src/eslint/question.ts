@@ -1,5 +1,5 @@
-import type { Judgement, Severity } from '../../rules/finding.ts';
-import { briefOf } from '../../rules/message-parts.ts';
+import type { Judgement, Severity } from '../../rules/shared/core/finding.ts';
+import { briefOf } from '../../rules/shared/advice/message-parts.ts';
 import { adviceOf } from '../base/advice.ts';
 import { suggestionFor } from '../edit/index.ts';
 import { baselineAt, suppressionsIn, withoutBaselined } from '../engine/index.ts';

@@ -1,5 +1,5 @@
 /** All that this stage reads. The engine's objects have these shapes, so it passes them without copying. */
-import type { FileContext, Judgement } from '../../rules/finding.ts';
+import type { FileContext, Judgement } from '../../rules/shared/core/finding.ts';
 import type { ImportFacts, Package, TextSignals } from '../contexts/index.ts';
 import type { FileFacts, Span } from '../extract/index.ts';
 import type { Location, ModuleBinder } from '../link/index.ts';

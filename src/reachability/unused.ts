@@ -1,5 +1,5 @@
 /** Removes findings in unused application code, whose faults cannot occur. */
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { lineOf } from '../extract/index.ts';
 import { declarationsAround } from './declarations.ts';
 import type { FileJudgements, LinkedProgram } from './input.ts';

@@ -1,5 +1,5 @@
 import picocolors from 'picocolors';
-import type { Severity } from '../../rules/finding.ts';
+import type { Severity } from '../../rules/shared/core/finding.ts';
 
 export type Palette = ReturnType<typeof picocolors.createColors>;
 

@@ -1,4 +1,4 @@
-import type { FileContext, Severity } from '../../rules/finding.ts';
+import type { FileContext, Severity } from '../../rules/shared/core/finding.ts';
 import type { ClientSetting } from './client-schema.ts';
 import type { DeploymentSetting } from './deployment.ts';
 import { ruleIdOf } from './eslint-habits.ts';

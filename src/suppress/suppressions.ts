@@ -1,4 +1,4 @@
-import type { Judgement, Suppression } from '../../rules/finding.ts';
+import type { Judgement, Suppression } from '../../rules/shared/core/finding.ts';
 import type { CommentFacts, Span } from '../extract/file-facts.ts';
 import type { Location, Position } from '../link/program-facts.ts';
 import { didYouMean } from '../base/nearest.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { guidelines, howDecided, riskKinds } from '../../checklist/index.ts';
-import { SOURCES } from '../../rules/hotspot-sources.ts';
+import { SOURCES } from '../../rules/shared/hotspots/hotspot-sources.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 

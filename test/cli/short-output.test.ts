@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 import { installedFile } from '../../src/discover/index.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { fixedText, judgeText } from '../support/suggestions.ts';
 
 const DEPENDENCIES = { axios: '1.7.0', got: '14.4.0', ioredis: '5.4.1', pg: '8.13.0', 'p-retry': '6.2.1', bullmq: '5.60.0', ky: '1.14.3' };

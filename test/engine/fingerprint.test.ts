@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { extract } from '../../src/extract/index.ts';
 import { declarationAt, fingerprints } from '../../src/engine/fingerprint.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { harmOf } from '../../rules/harms.ts';
+import { harmOf } from '../../rules/shared/harm/harms.ts';
 import { rules } from '../../rules/registry.ts';
 import { analyse, openWorkspace, type Finding } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';

@@ -7,7 +7,7 @@ import { NOT_RUN } from '../../lab/faults/not-run.ts';
 import { inputsOf, readFaultResult } from '../../lab/faults/results.ts';
 import type { Observation, Survived } from '../../lab/faults/trial.ts';
 import { subjects } from '../../lab/progress/subjects.ts';
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 
 describe('the table', () => {
   it('has each cure once: in a case or a trial of progress, or in lab/faults/not-run.ts', () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { subjects } from '../../lab/progress/subjects.ts';
-import { cures, type Cure } from '../../rules/cures.ts';
+import { cures, type Cure } from '../../rules/shared/advice/cures.ts';
 
 const all: Record<string, Cure> = cures;
 const REJECT_A_WRITE =

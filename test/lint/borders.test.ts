@@ -17,7 +17,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'catalog-is-data': { from: 'src/catalog/a.ts', code: "import type { T } from '../extract/index.ts';" },
   'link-reads-facts-and-catalog': {
     from: 'src/link/a.ts',
-    code: "import type { T } from '../../rules/finding.ts';",
+    code: "import type { T } from '../../rules/shared/core/finding.ts';",
     may: ['src/link/b.ts', "import { t } from '../extract/index.ts';\nimport { t as u } from '../catalog/index.ts';"],
   },
   'link-imports-go-down': {
@@ -46,7 +46,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'contexts-see-one-file': {
     from: 'src/contexts/a.ts',
     code: "import { t } from '../link/index.ts';",
-    may: ['src/contexts/b.ts', "import type { T } from '../../rules/finding.ts';"],
+    may: ['src/contexts/b.ts', "import type { T } from '../../rules/shared/core/finding.ts';"],
   },
   'cache-loads-no-analysis': {
     from: 'src/cache/a.ts',
@@ -68,14 +68,14 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'rules-see-sites-alone': {
     from: 'rules/no-a/index.ts',
     code: "import { t } from '../../src/extract/index.ts';",
-    may: ['rules/no-b/index.ts', "import type { T } from '../../src/link/index.ts';\nimport { t } from '../finding.ts';"],
+    may: ['rules/no-b/index.ts', "import type { T } from '../../src/link/index.ts';\nimport { t } from '../shared/core/finding.ts';"],
   },
   'rules-stand-apart': { from: 'rules/no-c/index.ts', code: "import { t } from '../no-d/index.ts';" },
   'rules-use-no-package': { from: 'rules/no-e/index.ts', code: "import { Command } from 'commander';" },
   'checklist-reads-judgements': {
     from: 'checklist/a.ts',
     code: "import { t } from '../src/catalog/index.ts';",
-    may: ['checklist/b.ts', "import { t } from '../rules/finding.ts';"],
+    may: ['checklist/b.ts', "import { t } from '../rules/shared/core/finding.ts';"],
   },
   'checklist-imports-go-down': {
     from: 'checklist/model/a.ts',
@@ -175,7 +175,7 @@ beforeAll(() => {
   };
   const empty = 'export const t = 1;\nexport type T = number;';
   for (const folder of targets) write(`${folder}/index.ts`, empty);
-  for (const file of ['rules/finding.ts', 'lab/harness/proof.ts', 'src/report/inner.ts', 'src/extract/file-facts.ts']) write(file, empty);
+  for (const file of ['rules/shared/core/finding.ts', 'lab/harness/proof.ts', 'src/report/inner.ts', 'src/extract/file-facts.ts']) write(file, empty);
   for (const file of ['link/query/inner', 'link/values/index', 'link/values/inner', 'extract/inner', 'recognisers/retries/index', 'recognisers/retries/loops/inner']) write(`src/${file}.ts`, empty);
   for (const file of ['index', 'inner']) write(`src/models/calls/${file}.ts`, empty);
   for (const [from, to] of upwardImports) write(from, `import { t } from '${to}';`);

@@ -4,7 +4,7 @@ import { riskKinds } from '../../checklist/guidelines/risk-kinds.ts';
 import { retryCases } from '../../lab/faults/cases/retries.ts';
 import { cureScenarios } from '../../lab/hazards/cures/index.ts';
 import { sourcesOf } from '../../lab/hazards/cures/results.ts';
-import { cures, type Cure, type VariantProof } from '../../rules/cures.ts';
+import { cures, type Cure, type VariantProof } from '../../rules/shared/advice/cures.ts';
 import { rules } from '../../rules/registry.ts';
 import { expiringLockExample } from '../../rules/require-lock-ttl/advice.ts';
 import { findingsOf } from '../support/run-case.ts';

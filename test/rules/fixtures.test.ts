@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { RULE_PHRASES } from '../../checklist/risks/risk-wording.ts';
-import { fill } from '../../rules/define-rule.ts';
-import { rulesSharingCauses } from '../../rules/one-cause.ts';
+import { fill } from '../../rules/shared/core/define-rule.ts';
+import { rulesSharingCauses } from '../../rules/shared/core/one-cause.ts';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
 import { differences } from '../support/compare.ts';
@@ -28,7 +28,7 @@ describe('fixtures of the rules', () => {
     printed.set(fixture.name, wordingsOf(fixture, findings));
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
-    expect(ungrouped, 'yields to a rule outside its group in rules/one-cause.ts').toEqual([]);
+    expect(ungrouped, 'yields to a rule outside its group in rules/shared/core/one-cause.ts').toEqual([]);
     const unfilled = judgements
       .filter(({ verdict }) => verdict === 'breaks')
       .map(({ rule, messageId = '', data }) =>

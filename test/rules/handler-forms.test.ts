@@ -1,6 +1,6 @@
 /** Every check that asks whether a failure leaves a function must give the same answer for each form of handler. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import { findingsOf } from '../support/run-case.ts';
 
 type Form = (call: string) => string;

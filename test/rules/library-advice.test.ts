@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../rules/finding.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
 import { findingsOf } from '../support/run-case.ts';
 
 interface Example {

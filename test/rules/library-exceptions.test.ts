@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 import { reported } from '../support/reported.ts';
 import { findingsOf } from '../support/run-case.ts';
 

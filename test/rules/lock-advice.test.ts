@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 import { findingsOf } from '../support/run-case.ts';
 
 const CLIENTS = `import axios from 'axios'; import Redlock from 'redlock'; import Redis from 'ioredis'; import Stripe from 'stripe';

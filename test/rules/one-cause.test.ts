@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { oneForEachCause } from '../../rules/one-cause.ts';
-import type { Judgement } from '../../rules/finding.ts';
+import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { at } from '../support/facts.ts';
 
 const broken = (rule: string, line: number, more: Partial<Judgement> = {}): Judgement => ({

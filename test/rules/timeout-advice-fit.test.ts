@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withinFunctionLimit } from '../../rules/function-limit.ts';
+import { withinFunctionLimit } from '../../rules/shared/advice/function-limit.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { checkJson } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';

@@ -1,5 +1,5 @@
 import type { ReviewMeta } from '../../checklist/index.ts';
-import type { Finding, Judgement, Suppression } from '../../rules/finding.ts';
+import type { Finding, Judgement, Suppression } from '../../rules/shared/core/finding.ts';
 import { rules } from '../../rules/registry.ts';
 import type { AnalysedFile, Analysis } from '../../src/engine/result.ts';
 import { noSites } from '../../src/recognisers/index.ts';

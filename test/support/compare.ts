@@ -1,4 +1,4 @@
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import type { Case } from './cases.ts';
 
 /** Rules that a case speaks of: its folder's, and those that its marks name. */

@@ -1,5 +1,5 @@
-import type { Rule } from '../../rules/define-rule.ts';
-import type { Judgement } from '../../rules/finding.ts';
+import type { Rule } from '../../rules/shared/core/define-rule.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { noSites } from '../../src/recognisers/index.ts';
 import type {
   AddressLiteral,

@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { oneForEachCause } from '../../rules/one-cause.ts';
+import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
 import { rules } from '../../rules/registry.ts';
-import type { Finding, Hotspot, Judgement } from '../../rules/finding.ts';
+import type { Finding, Hotspot, Judgement } from '../../rules/shared/core/finding.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import type { AnalysisOptions } from '../../src/engine/result.ts';
 import type { Case } from './cases.ts';

@@ -1,4 +1,4 @@
-import type { Judgement } from '../../rules/finding.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { rules } from '../../rules/registry.ts';
 import { suggestionFor } from '../../src/edit/index.ts';
 import type { FileSites, Suggestion } from '../../src/link/index.ts';

@@ -1,6 +1,6 @@
 /** Lists which advice the fixtures print for which library. */
-import { fill } from '../../rules/define-rule.ts';
-import type { Judgement } from '../../rules/finding.ts';
+import { fill } from '../../rules/shared/core/define-rule.ts';
+import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { rules } from '../../rules/registry.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import type { Case } from './cases.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Review, SystemRisk } from '../../src/index.ts';
-import { cures } from '../../rules/cures.ts';
+import { cures } from '../../rules/shared/advice/cures.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';
 import { failures, get, itemOf, reviewOf, route, server, service } from './support.ts';
 

@@ -1,7 +1,7 @@
 /** Records requests in the answers file of one repository. It analyses the code at most once, and only if that is needed. */
 import { isDeepStrictEqual } from 'node:util';
 import { missingFromConclusion, type AnswersFile, type Review, isLost } from '../../../checklist/index.ts';
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import { formatPlace, storedEntries, type Section } from '../../answers/index.ts';
 import {
   belongsToScope,

@@ -1,4 +1,4 @@
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import { splitId } from '../../answers/index.ts';
 import { belongsToScope, hasAnswerTo, isDraft, planImport, type Entry, type ImportPlan } from '../../answers/record/index.ts';
 import { InputError } from '../../base/input-error.ts';

@@ -1,5 +1,5 @@
 /** Matches a baseline against a run that may cover only part of the repository. */
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { matchBaseline, type Baseline, type Matches } from '../../baseline/index.ts';
 import { existsIn, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';

@@ -1,11 +1,12 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { replaceFile } from '../../api/write-file.ts';
 import { Baseline, BASELINE_FILE, formatBaseline, toEntry, type BaselineEntry, type Matches } from '../../baseline/index.ts';
 import { checkSize, LIMITS } from '../../discover/index.ts';
 import { baselineAt } from '../../engine/baseline.ts';
 import { InputError } from '../../base/input-error.ts';
+import type { Buffer } from '../../engine/source-host.ts';
 import { toWarnings } from '../../report/index.ts';
 import { analyseSelection, type RuleSelection } from '../check/analyse-selection.ts';
 import { selectPaths } from '../select-paths.ts';

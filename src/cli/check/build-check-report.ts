@@ -1,5 +1,5 @@
 import { countSeverities, groupByFix } from '../../../checklist/index.ts';
-import type { FileContext, Finding, Judgement, TimeoutGroup } from '../../../rules/finding.ts';
+import type { FileContext, Finding, Judgement, TimeoutGroup } from '../../../rules/shared/core/finding.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { CauseGroup, CheckReport, UnknownSite } from '../../report/index.ts';
 import { homepage, name, version } from '../../base/tool.ts';

@@ -1,5 +1,5 @@
-import type { Finding } from '../../../rules/finding.ts';
-import { renumbered } from '../../../rules/ranking.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { renumbered } from '../../../rules/shared/harm/ranking.ts';
 import { BASELINE_FILE, unaccepted as withoutMatched, type Baseline, type Matches } from '../../baseline/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { Summary } from '../../report/index.ts';

@@ -1,5 +1,5 @@
 /** `--new-since`: the findings of the merge base serve as a baseline. */
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { Baseline, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
 import { createFileHost } from '../../discover/index.ts';

@@ -1,5 +1,5 @@
 /** `--new-since`: finds the partners of the current findings and hotspots in the merge base. */
-import type { Finding, Hotspot } from '../../../rules/finding.ts';
+import type { Finding, Hotspot } from '../../../rules/shared/core/finding.ts';
 import { toEntry } from '../../baseline/index.ts';
 import { existsIn } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';

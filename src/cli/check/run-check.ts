@@ -1,5 +1,5 @@
 import { whyNothingJudged } from '../../../checklist/index.ts';
-import { compareForMeeting } from '../../../rules/meeting-order.ts';
+import { compareForMeeting } from '../../../rules/shared/hotspots/meeting-order.ts';
 import { decodeText, installedFile } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { baselineAt } from '../../engine/baseline.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../../rules/define-rule.ts';
+import { duration } from '../../../rules/shared/core/define-rule.ts';
 import type { RetryFacts } from '../../catalog/index.ts';
 import { because } from './describe-evidence.ts';
 

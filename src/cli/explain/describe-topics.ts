@@ -9,7 +9,7 @@ import {
   type Item,
   type RiskKind,
 } from '../../../checklist/index.ts';
-import { SOURCES, UNUSED_CODE_QUESTION, type SourceDefinition } from '../../../rules/hotspot-sources.ts';
+import { SOURCES, UNUSED_CODE_QUESTION, type SourceDefinition } from '../../../rules/shared/hotspots/hotspot-sources.ts';
 import { InputError } from '../../base/input-error.ts';
 import { wrap } from '../../report/index.ts';
 

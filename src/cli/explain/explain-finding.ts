@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { CONTEXTS } from '../options.ts';
 import { InputError } from '../../base/input-error.ts';
 import { toChain } from '../../report/index.ts';

@@ -1,4 +1,4 @@
-import type { Finding, Judgement } from '../../../rules/finding.ts';
+import type { Finding, Judgement } from '../../../rules/shared/core/finding.ts';
 import type { Replacement, Suggestion } from '../../link/index.ts';
 
 type Site = Pick<Judgement, 'rule' | 'location'>;

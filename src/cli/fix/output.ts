@@ -1,7 +1,7 @@
 /** What `fix` prints. */
 import { join } from 'node:path';
 import { structuredPatch } from 'diff';
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { visible } from '../../report/index.ts';
 import { isInside, spellUnder } from '../path-spelling.ts';
 import { editOf } from './batch.ts';

@@ -1,5 +1,5 @@
 /** Applies suggestions in memory and keeps those that a new analysis confirms. */
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { applyReplacements } from './apply.ts';
 import { Batch, editOf, startTogether } from './batch.ts';

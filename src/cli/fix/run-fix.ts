@@ -1,4 +1,4 @@
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import type { Preset } from '../../engine/result.ts';
 import { Workspace } from '../../engine/workspace.ts';
 import { toWarnings, wrap } from '../../report/index.ts';

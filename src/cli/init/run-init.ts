@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import { answersTemplate, unansweredItems } from '../../answers/index.ts';
 import { ANSWERS_FILE, findAnswersFile } from '../../api/answers-file.ts';
 import { createFile } from '../../api/write-file.ts';

@@ -1,6 +1,6 @@
 /** Builds reviews for `review`, `answer` and `init`, which share one cached analysis. */
 import type { Review } from '../../../checklist/index.ts';
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import { readAnswers } from '../../api/answers-file.ts';
 import type { RenderedManifests } from '../../api/index.ts';
 import { judgeEvidence, type Judging } from '../../api/judge-evidence.ts';

@@ -1,5 +1,5 @@
 /** Finds workspace packages that only front ends depend on. */
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import type { Package } from '../packages.ts';
 
 interface FileWithContext {

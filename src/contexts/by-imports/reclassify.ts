@@ -1,5 +1,5 @@
 /** Corrects the context of files by what imports them. */
-import type { FileContext } from '../../../rules/finding.ts';
+import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import type { ModuleBinder } from '../../link/index.ts';
 import type { Classification, ContextHost } from '../host.ts';
 import { isServerOnly } from '../libraries.ts';

@@ -1,7 +1,7 @@
 /** Applies `design-review.yml` to hotspots. The file and the code that it cites are parsed again only after a change. */
 import path from 'node:path';
 import { pendingHotspots, type AnswersFile, type HotspotAnswer, type ReviewedHotspot } from '../../../checklist/index.ts';
-import type { Hotspot } from '../../../rules/finding.ts';
+import type { Hotspot } from '../../../rules/shared/core/finding.ts';
 import { ANSWERS_FILES, readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { InputError } from '../../base/input-error.ts';

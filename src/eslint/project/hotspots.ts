@@ -1,6 +1,6 @@
 /** The hotspots that `check` lists for a file, followed through unsaved edits. */
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
-import type { Hotspot } from '../../../rules/finding.ts';
+import type { Hotspot } from '../../../rules/shared/core/finding.ts';
 import { suppressionsIn } from '../../engine/index.ts';
 import { isWholeSource } from '../linted-file.ts';
 import { LocalAnalysis } from '../local-analysis.ts';

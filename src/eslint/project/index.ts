@@ -1,5 +1,5 @@
-import type { Judgement } from '../../../rules/finding.ts';
-import { wordsOf } from '../../../rules/message-parts.ts';
+import type { Judgement } from '../../../rules/shared/core/finding.ts';
+import { wordsOf } from '../../../rules/shared/advice/message-parts.ts';
 import { byPlace, shownIn } from '../../engine/index.ts';
 import { escapeLogCommands } from '../../base/log-commands.ts';
 import type { LocalAnalysis } from '../local-analysis.ts';

@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { isDeepStrictEqual } from 'node:util';
-import type { Hotspot } from '../../../rules/finding.ts';
+import type { Hotspot } from '../../../rules/shared/core/finding.ts';
 import { brokenByPath, chooseRules, type Broken, type Revision, type RuleChoice } from '../../engine/index.ts';
 import type { InputWarning } from '../../engine/result.ts';
 import { withRuleOptions, type Setup } from '../lint-settings.ts';

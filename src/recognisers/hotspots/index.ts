@@ -1,4 +1,4 @@
-/** Broad recognisers for what the rules cannot prove. `rules/hotspots.ts` drops what a rule has decided. */
+/** Broad recognisers for what the rules cannot prove. `rules/shared/hotspots/hotspots.ts` drops what a rule has decided. */
 import type { HotspotSite } from '../../link/program-facts.ts';
 import type { Program } from '../../link/values/index.ts';
 import { uncataloguedClients } from './clients.ts';

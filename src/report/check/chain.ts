@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { codeFrame } from './code-frame.ts';
 import { messageLines } from './message-lines.ts';
 import { colourOf, createPalette } from '../palette.ts';

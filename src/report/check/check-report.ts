@@ -2,7 +2,7 @@
  * The findings of one run as plain data: the JSON that `fallacies check --format json` writes
  * (schema/findings.schema.json) and all that a report of it needs.
  */
-import type { Fallacy, FileContext, Finding, Severity } from '../../../rules/finding.ts';
+import type { Fallacy, FileContext, Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import type { BranchPlace, ListedRisk, NewlyClosedRisk, Place, ReviewedHotspot, Tool } from '../../../checklist/index.ts';
 
 export interface CheckReport {

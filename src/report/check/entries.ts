@@ -1,7 +1,7 @@
 /** Sorts the findings of a check into entries: one headline, and the places that one change fixes. */
 import type { Place } from '../../../checklist/index.ts';
-import type { Finding, Severity, TimeoutGroup } from '../../../rules/finding.ts';
-import { compareUrgency } from '../../../rules/ranking.ts';
+import type { Finding, Severity, TimeoutGroup } from '../../../rules/shared/core/finding.ts';
+import { compareUrgency } from '../../../rules/shared/harm/ranking.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { CheckReport } from './check-report.ts';
 import { placeOf, placeText } from './terminal-text.ts';

@@ -1,4 +1,4 @@
-import type { FileContext, Finding, Hotspot, Judgement } from '../../../rules/finding.ts';
+import type { FileContext, Finding, Hotspot, Judgement } from '../../../rules/shared/core/finding.ts';
 import { createPalette } from '../palette.ts';
 import type { TerminalOptions } from './terminal.ts';
 import { visible } from '../../base/visible.ts';

@@ -1,6 +1,6 @@
 /** Chooses the findings that a report leads with. */
-import type { Finding } from '../../../rules/finding.ts';
-import { compareUrgency } from '../../../rules/ranking.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { compareUrgency } from '../../../rules/shared/harm/ranking.ts';
 import type { CheckReport } from './check-report.ts';
 import { entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
 

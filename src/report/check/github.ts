@@ -1,5 +1,5 @@
 import type { BranchPlace, ListedRisk } from '../../../checklist/index.ts';
-import type { Finding, Severity } from '../../../rules/finding.ts';
+import type { Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { messageLines } from './message-lines.ts';

@@ -1,4 +1,4 @@
-import type { Severity } from '../../../rules/finding.ts';
+import type { Severity } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { toJson } from '../json.ts';
 import { missingRisks, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';

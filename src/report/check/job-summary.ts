@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf } from './entries.ts';
 import { fixFirst } from './fix-first.ts';

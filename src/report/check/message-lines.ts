@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 
 /** A message with each part on a line of its own. That of an earlier release is one line. */
 export function messageLines({

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { Location } from '../../link/program-facts.ts';
 import type { CheckReport } from './check-report.ts';
 

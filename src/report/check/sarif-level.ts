@@ -1,4 +1,4 @@
-import type { Severity } from '../../../rules/finding.ts';
+import type { Severity } from '../../../rules/shared/core/finding.ts';
 
 const LEVELS = { critical: 'error', high: 'error', medium: 'warning', low: 'note' } as const satisfies Record<Severity, string>;
 

@@ -1,5 +1,5 @@
 import type { CodeFlow, Fix, Location as SarifLocation, Result, Suppression as SarifSuppression } from 'sarif';
-import type { Finding, Suppression } from '../../../rules/finding.ts';
+import type { Finding, Suppression } from '../../../rules/shared/core/finding.ts';
 import type { Suggestion } from '../../link/program-facts.ts';
 import { messageLines } from './message-lines.ts';
 import { physicalLocation, toUri } from '../sarif-location.ts';

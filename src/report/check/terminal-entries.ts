@@ -1,5 +1,5 @@
 /** Prints the entries of the terminal report: a headline, labelled code, why, the fix and notes. */
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { adviceOf } from '../../base/advice.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { colourOf, type Palette } from '../palette.ts';

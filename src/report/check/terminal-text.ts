@@ -1,6 +1,6 @@
 /** The pieces that all parts of the terminal report are made of. */
 import type { Place } from '../../../checklist/index.ts';
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
 

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../rules/finding.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
 import type { CheckReport, Summary, UnknownSite } from './check-report.ts';
 import { findingsOf } from './entries.ts';

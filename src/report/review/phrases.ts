@@ -1,6 +1,6 @@
 /** Plain-text phrases that every format of the review uses. */
 import type { CitedLines, Service } from '../../../checklist/index.ts';
-import type { Severity } from '../../../rules/finding.ts';
+import type { Severity } from '../../../rules/shared/core/finding.ts';
 
 /** From worst to best. */
 export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'low'];

@@ -1,5 +1,5 @@
 /** How much of its lists the page shows unfolded. */
-import type { Severity } from '../../../../rules/finding.ts';
+import type { Severity } from '../../../../rules/shared/core/finding.ts';
 
 /** Words outside the folds, which leaves room for the title and the map within 1,800. What people recorded does not count. */
 export const MAX_WORDS = 1720;

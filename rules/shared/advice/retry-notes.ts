@@ -1,0 +1,40 @@
+/** Cautions for the advice on retried and redelivered work. */
+import type { Note } from '../../../src/link/program-facts.ts';
+
+export const retryNotes = {
+  retryAfter: { tag: 'retry-after', text: 'Never wait less than a `Retry-After` header demands.' },
+  receiver: {
+    tag: 'receiver',
+    inFix: true,
+    text: 'Put the key in the field that the receiver documents. If it has none, wait until the last attempt must have ended, and look up its outcome first.',
+  },
+  safeMethods: {
+    tag: 'safe methods',
+    inFix: true,
+    text: 'Or retry only safe methods, such as GET, in the wrapper; callers then handle a failed write themselves.',
+  },
+  smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
+  rollback: {
+    tag: 'event key',
+    text: "If this also writes to another service, send it an idempotency key made from that id and the call's purpose: a rollback cannot undo that.",
+  },
+  uncapped: { tag: 'no cap', inFix: true, text: 'That strategy has no cap, so lower the attempts if the last wait would be too long.' },
+  repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so first make the work safe to repeat.' },
+  brokerDeadline: {
+    tag: 'broker deadline',
+    text: "Work that outlasts the broker's deadline returns each time, so extend that deadline while it runs.",
+  },
+} satisfies Record<string, Note>;
+
+/** General advice, followed by the library's options for it. */
+export function withMeans(advice: string, means: string | undefined): string {
+  return means === undefined ? advice : `${advice} Use ${means}.`;
+}
+
+export function throttlingNote(status: number): Note {
+  return {
+    tag: `throttling ${String(status)}`,
+    inFix: true,
+    text: `The service may report throttling as ${String(status)}, so keep retrying those errors.`,
+  };
+}

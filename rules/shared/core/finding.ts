@@ -1,0 +1,192 @@
+import type {
+  DelayChange,
+  HotspotKind,
+  Location,
+  OptionChange,
+  OptionEdit,
+  Related,
+  RepeatedWrite,
+  Suggestion,
+  UnsafeSuggestion,
+  NamedCall,
+} from '../../../src/link/program-facts.ts';
+import type { MessageParts } from '../advice/message-parts.ts';
+
+export type Severity = 'critical' | 'high' | 'medium' | 'low';
+
+/** What a fault can cost, worst first: money, balances or stock; lost or duplicated work; a hung request; telemetry, caches or logs. */
+export type Stakes = 'money' | 'work' | 'request' | 'telemetry';
+
+export type Fallacy =
+  | 'the network is reliable'
+  | 'latency is zero'
+  | 'bandwidth is infinite'
+  | 'the network is secure'
+  | 'topology does not change'
+  | 'there is one administrator'
+  | 'transport cost is zero'
+  | 'the network is homogeneous'
+  | 'time'
+  | 'coordination';
+
+export type FileContext = 'server' | 'browser' | 'test' | 'tooling' | 'generated';
+
+/** What a rule says of one site. */
+export type Verdict = 'holds' | 'breaks' | 'unknown' | 'not-applicable';
+
+/** One judged site; a finding is one that breaks. */
+export interface Judgement extends Partial<MessageParts> {
+  readonly rule: string;
+  readonly verdict: Verdict;
+  readonly location: Location;
+  readonly related: readonly Related[];
+  /** For 'breaks': which message, and what to fill in. */
+  readonly messageId?: string;
+  readonly data?: Readonly<Record<string, string>>;
+  /** For 'breaks': the message in full: `what`, `why` and `fix`, joined. */
+  readonly message?: string;
+  readonly severity?: Severity;
+  readonly edits?: readonly OptionEdit[];
+  /** For 'breaks': the complete fix, from which the finding's `suggestion` is written. */
+  readonly changes?: readonly OptionChange[];
+  /** The delays that the fix adds jitter to. */
+  readonly delayChanges?: readonly DelayChange[];
+  /** For 'breaks': a key shared by the findings of this rule that one set-once option clears together. */
+  readonly sharedFix?: string;
+  /** For 'breaks': what the edit leaves to do, as a sentence for its title. */
+  readonly editNote?: string;
+  readonly timeoutGroup?: TimeoutGroup;
+  /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
+  readonly cause?: Location;
+  /** For 'breaks': set if the rule has seen that money is at stake. */
+  readonly stakes?: 'money';
+  /** For 'breaks' at a client: the files with calls that rely on it. */
+  readonly usedIn?: readonly string[];
+  /** For 'unknown': the first call that could not be followed. */
+  readonly unresolved?: NamedCall;
+  /** For 'breaks': who speaks instead of it; settled by `one-cause.ts`. */
+  readonly yieldsTo?: YieldsTo;
+  /** For 'unknown': why; for 'holds' and 'not-applicable': what decided, short. */
+  readonly reason?: string;
+  /** For 'unknown': why a host may see less than another. */
+  readonly seen?: 'injected' | 'only-from-importers' | 'process-wide' | 'importer-exempts';
+}
+
+/** How a missing timeout can be fixed together with the others of its library and package. */
+export interface TimeoutGroup {
+  readonly library: string;
+  readonly packageDirectory: string;
+  /** One action that is right for every finding that has it. Absent if this call needs the finding's own fix. */
+  readonly fix?: string;
+  /** The finding's notes, joined. */
+  readonly caution?: string;
+  /** For a payment, a stream or a slow call: the finding's fix. */
+  readonly ownFix?: string;
+}
+
+/** One cause, one finding: the rules that speak first, and the places that they would have to report. */
+export interface YieldsTo {
+  readonly rules: readonly string[];
+  readonly at: readonly Location[];
+}
+
+/** A judgement that breaks, as the hosts and reports get it. */
+export interface Finding extends Partial<MessageParts> {
+  readonly rule: string;
+  readonly fallacy: Fallacy;
+  readonly severity: Severity;
+  /** The whole text. A finding of a report stored by an earlier release has only this, and no parts. */
+  readonly message: string;
+  readonly messageId: string;
+  readonly location: Location;
+  readonly related: readonly Related[];
+  /** Guideline of the design review, 1 to 10, and its item, `1.1`. */
+  readonly guideline: number;
+  readonly item: string;
+  /** Filled only where inserting one ordinary timeout is the whole fix. `suggestion` covers every kind of fix. */
+  readonly edits: readonly OptionEdit[];
+  readonly suggestion?: Suggestion;
+  /** Takes the place of `suggestion` and `edits` where a precondition of the edit is not met. */
+  readonly unsafeSuggestion?: UnsafeSuggestion;
+  /** Survives moved lines: rule, path, enclosing declaration, and the text of the span, numbered where they repeat. */
+  readonly fingerprint: string;
+  /** Also survives a formatter's commas, quotes and parentheses; identical findings in one declaration share it. */
+  readonly baselineKey?: string;
+  readonly traits?: Traits;
+  readonly context: FileContext;
+  /** Address of the rule's page. */
+  readonly url: string;
+  readonly stakes?: Stakes;
+  /** Its place by harm among the reported findings: 1 is the worst. A suppressed finding has none. */
+  readonly rank?: number;
+  /** What goes wrong, in a short phrase: `a retry can repeat stripe.charges.create`. */
+  readonly rankReason?: string;
+  readonly suppression?: Suppression;
+}
+
+/** Hashes by which a finding is recognised after its code was moved, renamed or edited. */
+export interface Traits {
+  /** The name of the innermost named function or class. */
+  readonly scope: string;
+  /** The reported code, without its formatting. */
+  readonly code: string;
+  /** What is called and its address, without the payload. */
+  readonly target: string;
+  /** For a call of the project's own function: its arguments and the call that it leads to. */
+  readonly reaches?: string;
+  /** The target names no peer, so unrelated findings may share it. */
+  readonly generic?: boolean;
+  /** Other scopes of the file that call the same target without a finding. */
+  readonly clearedIn?: readonly string[];
+}
+
+export type HotspotSource =
+  | HotspotKind
+  | 'expiring-lock'
+  | 'retried-write'
+  | 'retried-post'
+  | 'url-timeout'
+  | 'unseen-client'
+  | 'unknown-fanout'
+  | 'unfiltered-instances'
+  | 'kept-instances'
+  | 'untraced-removal'
+  | 'write-back'
+  | 'unguarded-schedule'
+  | 'leader-deadline'
+  | 'unused-code';
+
+/** A place that a person should look at. It is no finding, and never fails a run. */
+export interface Hotspot {
+  readonly rule: string;
+  readonly source: HotspotSource;
+  readonly location: Location;
+  /** What was seen, and a question to which yes is the safe answer. */
+  readonly question: string;
+  /** The part of `question` that says what was seen. Absent where the two cannot be told apart. */
+  readonly observation?: string;
+  /** The part of `question` that asks, which like hotspots share. */
+  readonly asks?: string;
+  /** The rules that `question` asks about, unless that is only `rule`. */
+  readonly askedRules?: readonly string[];
+  /** The checklist items that it keeps open. */
+  readonly items: readonly string[];
+  /** What is at stake if the answer is no. */
+  readonly stakes?: Stakes;
+  /** The most harmful write that runs again, if the question is about one. */
+  readonly repeats?: RepeatedWrite;
+  /** Shared by the hotspots that are shown as one question, such as the fan-outs over one list. Comparable only within one run. */
+  readonly cause?: string;
+  /** Survives moved lines, like that of a finding. */
+  readonly fingerprint: string;
+  readonly suppression?: Suppression;
+}
+
+export interface Suppression {
+  readonly by: 'fallacies-ignore' | 'eslint-disable' | 'oxlint-disable';
+  readonly reason?: string;
+  readonly owner?: string;
+  /** YYYY-MM-DD. */
+  readonly until?: string;
+  readonly location: Location;
+}

@@ -1,0 +1,60 @@
+/** The one place where a search that stopped at a limit changes verdicts. */
+import type { FileSites, ListName, Location, Truncation } from '../../../src/link/program-facts.ts';
+import type { SiteVerdict } from './define-rule.ts';
+import { unknown } from './verdicts.ts';
+
+/**
+ * Runs a rule. A pass that rests on a truncated search becomes unknown, and so does a place where a site may be missing.
+ * Findings stay, since they rest on what was seen.
+ */
+export function judgeWithinLimits<MessageId extends string>(
+  sites: FileSites,
+  judge: (sites: FileSites) => readonly SiteVerdict<MessageId>[],
+): readonly SiteVerdict<MessageId>[] {
+  const { truncationsOf } = sites;
+  if (truncationsOf === undefined) return judge(sites);
+  const read = new Set<ListName>();
+  const verdicts = judge(
+    new Proxy(sites, {
+      get(_target, name: keyof FileSites): unknown {
+        if (name !== 'path' && name !== 'truncationsOf') read.add(name);
+        return sites[name];
+      },
+    }),
+  );
+  const truncations = [...read].flatMap(truncationsOf);
+  if (truncations.length === 0) return verdicts;
+
+  const result = verdicts.map((one) => {
+    const isPass = one.verdict === 'holds' || one.verdict === 'not-applicable';
+    const cause = isPass ? truncations.find((truncation) => affects(truncation, one.location)) : undefined;
+    return cause === undefined ? one : unknown(one.location, { reason: reasonOf(cause) });
+  });
+  for (const truncation of truncations) {
+    const { scope, location } = truncation;
+    if (scope === 'site' || result.some((one) => isSamePlace(one.location, location))) continue;
+    const subject = scope === 'file' ? 'this file' : 'this code';
+    result.push(unknown(location, { reason: `${reasonOf(truncation)}, so ${subject} was not checked in full` }));
+  }
+  return result;
+}
+
+function affects({ scope, location }: Truncation, at: Location): boolean {
+  if (scope === 'file') return true;
+  return at.path === location.path && location.start.offset <= at.start.offset && at.end.offset <= location.end.offset;
+}
+
+function isSamePlace(a: Location, b: Location): boolean {
+  return a.path === b.path && a.start.offset === b.start.offset;
+}
+
+const AT_LIMIT = 'a search stopped at its limit';
+
+/** Whether a verdict is unknown only because of a limit. */
+export function isUnknownAtLimit({ reason }: { readonly reason?: string }): boolean {
+  return reason?.startsWith(AT_LIMIT) === true;
+}
+
+function reasonOf({ limit }: Truncation): string {
+  return `${AT_LIMIT} (${limit})`;
+}

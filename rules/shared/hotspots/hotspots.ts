@@ -1,0 +1,460 @@
+/** Turns suspicious code into questions, wherever the rules have no verdict. */
+import type {
+  DeadlineSite,
+  FileSites,
+  HotspotSite,
+  Location,
+  LockAcquisition,
+  RepeatedEffect,
+  Usage,
+} from '../../../src/link/program-facts.ts';
+import { questionsAboutClaim, questionsAboutEnding, questionsAboutRace } from './claims.ts';
+import { elementsOf, quoted } from '../advice/code-names.ts';
+import type { Hotspot, Judgement } from '../core/finding.ts';
+import { whatOf } from '../advice/message-parts.ts';
+import { dependsOnlyOnCallers, fencesEveryVisibleWrite } from '../../require-fencing/index.ts';
+import { repeatedBy } from '../../require-idempotency-key/index.ts';
+import { doubtAboutLeader } from '../../require-lease-renewal/index.ts';
+import { guardsCacheFill, isInDevelopmentScript } from './hotspot-noise.ts';
+import { KEY_PER_CALL, SOURCES, UNUSED_CODE_QUESTION, VARIANTS, type SourceDefinition } from './hotspot-sources.ts';
+import { isMigration } from '../harm/low-severity.ts';
+import { oneForEachCause } from '../core/one-cause.ts';
+import { isAnsweredBy, questionAboutLack } from './pause-questions.ts';
+import { rules } from '../../registry.ts';
+import { doubtsAbout } from '../judges/stored-retries.ts';
+import { blockingReadWording, poolWaitWording } from './timeout-questions.ts';
+import { isUnknownAtLimit } from '../core/truncated.ts';
+
+/** A file after the rules have run. */
+export interface HotspotInput {
+  readonly sites: FileSites;
+  readonly ran: ReadonlySet<string>;
+  readonly judgements: readonly Judgement[];
+  /** What would be findings if anything used the code. */
+  readonly pruned?: readonly Judgement[];
+}
+
+type Raised = Omit<Hotspot, 'fingerprint' | 'suppression'> & Pick<HotspotSite, 'negligible'>;
+type Candidate = Omit<HotspotSite, 'kind'> & {
+  readonly kind: keyof typeof SOURCES;
+  /** The source whose observation fits the subject, if that is another. */
+  readonly observedAs?: keyof typeof SOURCES;
+  /** Replaces the wording of the source. */
+  readonly wording?: SourceDefinition;
+};
+
+/** The hotspots of one file. `broken` also holds the findings of other files, whose evidence may lie in this one. */
+export function raiseHotspots(file: HotspotInput, found: readonly HotspotSite[], broken: readonly Judgement[]): readonly Raised[] {
+  const { sites, pruned = [] } = file;
+  // A migration runs once, but a session lock that it leaves in a pool blocks every later start.
+  if (isMigration(sites.path))
+    return found.filter(({ kind }) => kind === 'session-lock').flatMap((site) => ask(site, file, [...broken, ...pruned]) ?? []);
+  const candidates = firstOfEach(
+    [
+      ...found.filter((site) => site.variant !== 'http-payment' && !acquiresFencedLock(file, site) && !setsReportedWatermark(file, site)),
+      ...unrecoveredClaims(file),
+      ...retriedWrites(file),
+      ...webhookWrites(file),
+      ...writeBacks(file),
+      ...fanouts(file),
+      ...schedules(file),
+      ...leaders(file),
+      ...openTimeouts(file),
+      ...discovery(file),
+    ],
+    ({ kind, extent }) => `${kind} ${extent.start.offset}`,
+  );
+  const asked = candidates.flatMap((candidate) => ask(candidate, file, [...broken, ...pruned]) ?? []);
+  const claims = contestedClaims(file, [...broken, ...pruned]);
+  const raised = [
+    ...asked,
+    ...oneForEachCause(pruned).map(inUnusedCode),
+    ...expiringLocks(file, asked, claims),
+    ...storedRetries(file, [...broken, ...pruned]),
+    ...claims,
+  ];
+  // These come last, so that a retry or a webhook at the same call keeps its more specific question.
+  const httpPayments = found
+    .filter(({ variant }) => variant === 'http-payment')
+    .flatMap((site) => ask(site, file, [...broken, ...pruned]) ?? []);
+  const all = [...raised, ...unsweptLocks(file), ...lostMessages(file), ...httpPayments];
+  return firstOfEach(all, ({ rule, location, negligible = false }) => `${rule} ${location.start.offset} ${String(negligible)}`).map((one) =>
+    isInDevelopmentScript(one) ? { ...one, negligible: true } : one,
+  );
+}
+
+/** A lock write, possibly in a helper, all of whose users in this file fence their writes. */
+function acquiresFencedLock({ sites, ran }: HotspotInput, { kind, extent }: HotspotSite): boolean {
+  if (kind !== 'lock-write' || !ran.has('require-fencing')) return false;
+  if (sites.claims?.some(({ location, isFenced, isLock }) => isFenced && !isLock && overlaps(location, extent)) === true) return true;
+  const leases = sites.leaderLeases.filter(({ location }) => overlaps(location, extent));
+  if (leases.length > 0 && leases.every(({ deadline }) => deadline?.kind === 'checked' && deadline.isFenced)) return true;
+  const locks = sites.locks.filter((lock) => [lock, ...lock.related].some(({ location }) => overlaps(location, extent)));
+  return locks.length > 0 && locks.every(fencesEveryVisibleWrite);
+}
+
+/** A watermark is reported at one of its writes. The others initialise or reset it. */
+function setsReportedWatermark({ sites }: HotspotInput, { variant, subject }: HotspotSite): boolean {
+  return variant === 'clock-watermark' && sites.clocks.some((site) => site.decides === 'watermark' && site.subject === subject);
+}
+
+/** The rules whose findings in other files can change this hotspot or remove it. */
+export function rulesAnswering({ source, rule }: Raised): readonly string[] {
+  if (source === 'status-claim') return [rule];
+  if (source === 'unused-code' || source === 'expiring-lock') return [];
+  const { questions, coveredBy = [] } = SOURCES[source as Candidate['kind']];
+  return [...Object.keys(questions), ...coveredBy];
+}
+
+function ask(
+  {
+    kind,
+    observedAs,
+    variant,
+    wording,
+    hasKeyPerCall,
+    subject,
+    repeats,
+    location,
+    extent,
+    reading,
+    cause,
+    policy,
+    negligible = false,
+  }: Candidate,
+  file: HotspotInput,
+  broken: readonly Judgement[],
+): Raised | undefined {
+  const {
+    observation,
+    questions,
+    coveredBy = [],
+    items,
+  } = { ...SOURCES[kind], ...(variant && VARIANTS[variant]), ...(hasKeyPerCall && KEY_PER_CALL), ...wording };
+  const isHere = (other: { readonly location: Location }): boolean =>
+    overlaps(other.location, extent) || (reading !== undefined && overlaps(other.location, reading));
+  const reported = broken.filter((finding) => isHere(finding) || finding.related.some(isHere));
+  if (reported.some(({ rule }) => coveredBy.includes(rule))) return undefined;
+  // A reopened stream has a hotspot of its own.
+  const retries = kind === 'failure-pause' ? file.sites.retries : [];
+  const askedApart = retries.filter((retry) => retry.reopensAtOnce === true && isHere(retry)).flatMap(doubtsAbout);
+  const decided = [
+    ...reported,
+    ...askedApart,
+    ...file.judgements.filter((judgement) => isHere(judgement) && clears(judgement, kind, variant)),
+  ];
+  const open = Object.keys(questions).filter((id) => file.ran.has(id) && !decided.some(({ rule }) => rule === id));
+  // The rule is part of the fingerprint, so a limit must not change it.
+  const atLimit = file.judgements.filter((judgement) => isHere(judgement) && isUnknownAtLimit(judgement));
+  const rule = open.find((id) => !atLimit.some((judgement) => judgement.rule === id)) ?? open[0];
+  if (rule === undefined) return undefined;
+  const unanswered = open.filter((id) => !isAnsweredBy(policy, id));
+  const asked = unanswered.length > 0 ? unanswered : open;
+  // An answer also decides what a rule left unknown here.
+  const isJudgedHere = (id: string): boolean => file.judgements.some((judgement) => judgement.rule === id && isHere(judgement));
+  const write = kind === 'consumer-write' ? repeats?.location : undefined;
+  const named = write ? `${quoted(subject)} (${write.path}:${String(write.start.line)})` : quoted(subject);
+  const observed = (observedAs ? SOURCES[observedAs].observation : observation)(named);
+  const asks = asked.map((id) => questionAboutLack(policy, id) ?? questions[id]).join(' ');
+  return {
+    rule,
+    source: kind,
+    location,
+    question: `${observed} ${asks}`,
+    observation: observed,
+    asks,
+    ...(asked.some((id) => id !== rule) && { askedRules: asked }),
+    items: items ?? open.filter((id) => asked.includes(id) || isJudgedHere(id)).flatMap(firstItemOf),
+    negligible: negligible || unanswered.length === 0 || (write !== undefined && isReportedAsRepeated(write, broken)),
+    ...(repeats && { repeats }),
+    ...(cause !== undefined && { cause }),
+  };
+}
+
+/** A finding of another rule, such as a missing timeout, says nothing about a second run. */
+function isReportedAsRepeated(write: Location, broken: readonly Judgement[]): boolean {
+  return broken
+    .filter(({ rule }) => rule === 'require-idempotency-key')
+    .flatMap((finding) => [finding, ...finding.related])
+    .some(
+      ({ location: { path, start, end } }) => path === write.path && start.offset === write.start.offset && end.offset === write.end.offset,
+    );
+}
+
+/** A passing verdict does not answer these: it is about the whole transaction, an SDK's own retries, a presumed display order or a leader. */
+const ASKED_DESPITE_PASS = new Set<Candidate['kind']>([
+  'status-claim',
+  'transaction-await',
+  'keyless-payment',
+  'clock-order',
+  'session-lock',
+]);
+
+function clears({ verdict }: Judgement, kind: Candidate['kind'], variant: Candidate['variant']): boolean {
+  // The rule passes every finite default.
+  if (variant === 'long-default' && verdict === 'holds') return false;
+  return verdict !== 'unknown' && !ASKED_DESPITE_PASS.has(kind);
+}
+
+/** One for each expiring lock whose fencing is unknown, unless the same call is already asked about. */
+function expiringLocks(file: HotspotInput, asked: readonly Raised[], claims: readonly Raised[]): readonly Raised[] {
+  if (!file.ran.has('require-fencing')) return [];
+  const undecided = file.judgements.filter(({ rule, verdict }) => rule === 'require-fencing' && verdict === 'unknown');
+  const expiring = file.sites.locks.filter(
+    ({ scope, sessionExpires }) => sessionExpires ?? (scope !== 'session' && scope !== 'transaction'),
+  );
+  return [...expiring.filter((lock) => !fencesEveryVisibleWrite(lock)), ...file.sites.twoStepLocks].flatMap((lock) => {
+    const { location, what } = lock;
+    const isHere = (other: { readonly location: Location }): boolean => other.location.start.offset === location.start.offset;
+    if (
+      !undecided.some(isHere) ||
+      asked.some((one) => one.source === 'lock-write' && one.negligible !== true && overlaps(one.location, location))
+    )
+      return [];
+    const isHelper = 'section' in lock && dependsOnlyOnCallers(lock);
+    if (isHelper && claims.some((one) => one.rule === 'require-fencing' && isHere(one))) return [];
+    const helper = isHelper && { variant: 'lock-helper' as const, cause: location.path };
+    const negligible = 'section' in lock && (guardsCacheFill(lock) || isAskedAtCallers(lock));
+    // The verdict of a nested lock says nothing about this one.
+    return (
+      ask(
+        { kind: 'expiring-lock', subject: what, location, extent: location, negligible, ...helper },
+        { ...file, judgements: undecided },
+        [],
+      ) ?? []
+    );
+  });
+}
+
+/** A run on one file cannot see the callers of an exported helper, which are asked about in their own files. */
+function isAskedAtCallers({ section }: LockAcquisition): boolean {
+  return section.continuesInCallers === true && section.callersUnseen === true;
+}
+
+function retriedWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-idempotency-key')) return [];
+  return [...sites.retries, ...sites.resent].flatMap((retry): Candidate[] => {
+    const { location, stored } = retry;
+    const writes = repeatedBy(retry).filter(isUnkeyedWrite);
+    const [first] = writes;
+    if (first === undefined || stored !== undefined) return [];
+    const worst = writes.find(({ isMostHarmful }) => isMostHarmful) ?? first;
+    // The source is part of the fingerprint, so the first write decides it.
+    const kind = sourceOfWrite(first);
+    const wording = worst.unsafeAt ? { variant: `retried-${worst.unsafeAt}` as const } : { observedAs: sourceOfWrite(worst) };
+    return [{ kind, ...wording, subject: worst.callee, repeats: worst.repeats, location, extent: location }];
+  });
+}
+
+function sourceOfWrite({ presumed, doubt }: RepeatedEffect): Candidate['kind'] {
+  return presumed === true || doubt === 'kind' ? 'retried-post' : 'retried-write';
+}
+
+function storedRetries({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
+  if (![...Object.keys(SOURCES['failure-pause'].questions), 'require-idempotency-key'].some((rule) => ran.has(rule))) return [];
+  return sites.retries.flatMap((retry) =>
+    doubtsAbout(retry).flatMap(({ rule, observation, question, location = retry.location }): Raised[] => {
+      const reported = broken.filter((finding) => finding.rule === rule).flatMap((finding) => [finding, ...finding.related]);
+      if (!ran.has(rule) || reported.some((other) => overlaps(other.location, location))) return [];
+      const source = rule === 'require-idempotency-key' ? 'retried-post' : 'failure-pause';
+      return [
+        { rule, source, location, question: `In background work, ${observation}. ${question}`, asks: question, items: firstItemOf(rule) },
+      ];
+    }),
+  );
+}
+
+function unrecoveredClaims({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-lock-ttl')) return [];
+  const open = (sites.claims ?? []).filter(({ recovery, isLock }) => recovery === 'unknown' && !isLock);
+  return open.map(({ location, callee }) => ({ kind: 'status-claim', subject: callee, location, extent: location }));
+}
+
+function contestedClaims({ sites, ran }: HotspotInput, broken: readonly Judgement[]): readonly Raised[] {
+  if (!ran.has('no-check-then-act') && !ran.has('require-fencing')) return [];
+  const unasked = (ran.has('require-fencing') ? (sites.lateFinishes ?? []) : []).filter(
+    ({ location }) => !(sites.claims ?? []).some((claim) => claim.lateFinish !== undefined && overlaps(claim.location, location)),
+  );
+  const contested = [
+    ...(sites.claims ?? []).map((claim) => ({ location: claim.location, questions: questionsAboutClaim(claim) })),
+    ...unasked.map((ending) => ({ location: ending.location, questions: questionsAboutEnding(ending) })),
+    ...(ran.has('no-check-then-act') ? sites.races : []).map((race) => ({ location: race.location, questions: questionsAboutRace(race) })),
+  ];
+  return contested.flatMap(({ location, questions }) => {
+    const reported = broken.filter((finding) => [finding, ...finding.related].some((one) => overlaps(one.location, location)));
+    return Object.entries(questions)
+      .filter(([rule]) => ran.has(rule) && !reported.some((finding) => finding.rule === rule))
+      .map(([rule, question]): Raised => ({
+        rule,
+        source: 'status-claim',
+        location,
+        question,
+        cause: `${sites.path} ${question}`,
+        items: firstItemOf(rule),
+      }));
+  });
+}
+
+function writeBacks({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('no-lost-update')) return [];
+  return sites.updates.map(({ location, callee }) => ({ kind: 'write-back', subject: callee, location, extent: location }));
+}
+
+function webhookWrites({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-idempotency-key')) return [];
+  const suspects = (sites.webhookRepeats ?? []).filter(
+    ({ outcome, isClaimedApart }) => outcome.kind === 'suspect' || isClaimedApart === true,
+  );
+  return suspects.map(({ callee, write, repeats, location, isClaimedApart }) => ({
+    kind: 'consumer-write',
+    ...(isClaimedApart === true ? { variant: 'retried-claim', subject: callee } : { subject: write ?? callee }),
+    repeats,
+    location,
+    extent: location,
+  }));
+}
+
+function isUnkeyedWrite({ effect, key, harmlessDuplicate }: RepeatedEffect): boolean {
+  return effect === 'write' && key !== 'stable' && key !== 'automatic' && harmlessDuplicate !== true;
+}
+
+const UNNAMED_LIST = /^(?:Object\.|Array\.|…$)/;
+
+/** Queries are left out: the connection pool limits them. */
+function fanouts({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('no-unbounded-fanout')) return [];
+  return sites.fanouts
+    .filter(({ pooled }) => pooled !== true)
+    .map((site) => ({
+      kind: 'unknown-fanout',
+      subject: `${quoted(site.call.callee)} runs concurrently for ${elementsOf(site)}`,
+      negligible: site.likelyShort ?? false,
+      ...(site.list !== undefined && !UNNAMED_LIST.test(site.list) && { cause: `${sites.path} ${site.collection}` }),
+      location: site.location,
+      extent: site.location,
+    }));
+}
+
+function schedules({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('no-cron-on-every-replica')) return [];
+  return (sites.schedules ?? []).flatMap(({ location, work }): Candidate[] =>
+    work.kind === 'duplicated'
+      ? [{ kind: 'unguarded-schedule', subject: work.repeats.call, repeats: work.repeats, location, extent: location }]
+      : [],
+  );
+}
+
+function leaders({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-lease-renewal')) return [];
+  return sites.leaderLeases.flatMap((lease): Candidate[] => {
+    const { location, what } = lease;
+    const doubt = doubtAboutLeader(lease);
+    return doubt === undefined
+      ? []
+      : [{ kind: 'leader-deadline', subject: `${quoted(what)}: ${doubt.reason}`, location, extent: location }];
+  });
+}
+
+function openTimeouts({ sites, ran }: HotspotInput): readonly Candidate[] {
+  if (!ran.has('require-timeout')) return [];
+  const { deadlines, unseenClients = [] } = sites;
+  const leftToUrl = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'url');
+  // One answer covers every call on the injected client.
+  const leftToModule = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.open === 'module').slice(0, 1);
+  const partlyTraced = deadlines.filter(({ deadline }) => deadline.kind === 'unknown' && deadline.hasUntracedCalls === true);
+  return [
+    ...deadlines.flatMap(blockingReadOf),
+    ...partlyTraced.map(({ callee, location }): Candidate => ({
+      kind: 'unseen-client',
+      variant: 'untraced-calls',
+      subject: callee,
+      location,
+      extent: location,
+    })),
+    ...leftToUrl.map(({ callee, location, poolWait }): Candidate => ({
+      kind: 'url-timeout',
+      ...(poolWait !== undefined && { wording: poolWaitWording(poolWait) }),
+      subject: callee,
+      location,
+      extent: location,
+      cause: sites.path,
+    })),
+    ...[...unseenClients, ...leftToModule].map(({ callee, location }): Candidate => ({
+      kind: 'unseen-client',
+      subject: callee,
+      location,
+      extent: location,
+    })),
+  ];
+}
+
+/** A finding on the client says the same in its advice. */
+function blockingReadOf({ blockingRead: read, deadline, callee, location }: DeadlineSite): readonly Candidate[] {
+  if (read === undefined || deadline.kind === 'none') return [];
+  return [{ kind: 'unseen-client', wording: blockingReadWording(read), subject: callee, location, extent: location }];
+}
+
+function discovery({ sites, ran }: HotspotInput): readonly Candidate[] {
+  const suspects = (kind: Candidate['kind'], usages: readonly Usage<string>[]): readonly Candidate[] =>
+    usages
+      .filter(({ state }) => typeof state !== 'string' && state.suspected === true)
+      .map(({ what, location }) => ({ kind, subject: what, location, extent: location }));
+  return [
+    ...(ran.has('require-healthy-discovery') ? suspects('unfiltered-instances', sites.instanceLookups) : []),
+    ...(ran.has('no-pinned-dns') ? suspects('kept-instances', sites.dnsLookups) : []),
+    ...(ran.has('require-deregistration') ? suspects('untraced-removal', sites.registrations) : []),
+  ];
+}
+
+function unsweptLocks({ sites, ran }: HotspotInput): readonly Raised[] {
+  const rule = 'require-lock-ttl';
+  return (ran.has(rule) ? sites.locks : []).flatMap(({ location, what, ttl, purpose }): Raised[] => {
+    if (ttl.kind !== 'unknown' || ttl.suspected !== true || purpose === 'for-callers') return [];
+    const asks = 'Is it freed if its holder crashes?';
+    const question = `${quoted(what)} takes a lock, and ${ttl.reason}. ${asks}`;
+    return [{ rule, source: 'lock-write', location, question, asks, items: firstItemOf(rule) }];
+  });
+}
+
+function lostMessages({ sites, ran }: HotspotInput): readonly Raised[] {
+  const rule = 'no-early-ack';
+  if (!ran.has(rule)) return [];
+  const raise = (location: Location, question: string): Raised => ({
+    rule,
+    source: 'consumer-write',
+    location,
+    question,
+    items: firstItemOf(rule),
+  });
+  const ofConsumers = sites.acknowledgements.flatMap(({ location, timing, discards }) => {
+    if (timing.kind !== 'unknown' || timing.suspected !== true) return [];
+    const question = discards
+      ? 'Does a broker policy supply one, or is the message safe to lose?'
+      : 'If the process stops in between, is the job queued again or safe to lose?';
+    return raise(location, `${timing.reason}. ${question}`);
+  });
+  const ofWebhooks = (sites.webhookFailures ?? []).flatMap(({ location, outcome }) =>
+    outcome.kind === 'suspect'
+      ? raise(location, `${outcome.reason}. If that fails or the process stops, is the event recovered or safe to lose?`)
+      : [],
+  );
+  return [...ofConsumers, ...ofWebhooks];
+}
+
+function inUnusedCode(judgement: Judgement): Raised {
+  const { rule, location } = judgement;
+  const question = `${whatOf(judgement)} ${UNUSED_CODE_QUESTION}`;
+  return { rule, source: 'unused-code', location, question, items: firstItemOf(rule) };
+}
+
+function firstItemOf(rule: string): readonly string[] {
+  return rules.find(({ id }) => id === rule)?.items.slice(0, 1) ?? [];
+}
+
+function overlaps(a: Location, b: Location): boolean {
+  return a.path === b.path && a.start.offset <= b.end.offset && b.start.offset <= a.end.offset;
+}
+
+function firstOfEach<T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] {
+  return [...new Map(all.toReversed().map((one) => [keyOf(one), one])).values()];
+}
