@@ -25,7 +25,7 @@ interface Urgency {
   readonly rank?: number | undefined;
 }
 
-/** What to fix first, in `check` and on the review's page: by severity, stakes and rank. No third entry has a say. */
+/** The order of "Fix first", by severity and rank, for entries that may have no rank. No third entry has a say. */
 export function compareUrgency(a: Urgency, b: Urgency): number {
   const rankOf = ({ rank = Number.MAX_SAFE_INTEGER }: Urgency): number => rank;
   return SEVERITY_WEIGHT[b.severity] - SEVERITY_WEIGHT[a.severity] || compareStakes(a, b) || rankOf(a) - rankOf(b);

@@ -1,7 +1,6 @@
 /** Sorts the findings of a check into entries: one headline, and the places that one change fixes. */
 import type { Place } from '../../../checklist/index.ts';
 import type { Finding, Severity, TimeoutGroup } from '../../../rules/shared/core/finding.ts';
-import { compareUrgency } from '../../../rules/shared/harm/ranking.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { CheckReport } from './check-report.ts';
 import { placeOf, placeText } from './terminal-text.ts';
@@ -30,6 +29,10 @@ export function byRank(a: Finding, b: Finding): number {
   return (a.rank ?? 0) - (b.rank ?? 0);
 }
 
+export function bySeverity(a: Finding, b: Finding): number {
+  return SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || byRank(a, b);
+}
+
 export function findingsOf({ findings: indexes }: CheckReport['causes'][number], { findings }: CheckReport): readonly Finding[] {
   return indexes.flatMap((index) => findings[index] ?? []);
 }
@@ -40,7 +43,7 @@ export function entriesOf(report: CheckReport, timeoutGroups: TimeoutGroups = ne
   const joined = new Set(timeouts.flatMap(({ findings }) => findings));
   const causes = report.causes.flatMap((cause) => {
     const findings = findingsOf(cause, report).filter((finding) => !joined.has(finding));
-    return [...groupBy(findings.sort(compareUrgency), ({ rule }) => rule).values()].map((ofRule) => ({
+    return [...groupBy(findings.sort(bySeverity), ({ rule }) => rule).values()].map((ofRule) => ({
       findings: ofRule,
       through: ofRule.some((finding) => cause.shared && placeText(placeOf(finding)) !== placeText(cause.shared)) ? cause.shared : undefined,
     }));
@@ -55,7 +58,7 @@ function timeoutEntries(groups: TimeoutGroups): readonly Entry[] {
       const [call] = finding.messageId === 'wrapper' ? finding.related : [];
       return { finding, library, packageDirectory, fix, helper: call && placeOf(call) };
     })
-    .sort((a, b) => compareUrgency(a.finding, b.finding));
+    .sort((a, b) => bySeverity(a.finding, b.finding));
   const joinedBy = (all: typeof members, keyOf: (member: (typeof members)[number]) => string) =>
     [...groupBy(all, (member) => `${keyOf(member)}\n${member.fix ?? ''}`).values()].filter(({ length }) => length >= MIN_TIMEOUTS);
   const byHelper = joinedBy(
@@ -77,5 +80,5 @@ function timeoutEntries(groups: TimeoutGroups): readonly Entry[] {
         through: taken.has(first) ? first.helper : undefined,
       };
     })
-    .sort((a, b) => compareUrgency(a.findings[0], b.findings[0]));
+    .sort((a, b) => bySeverity(a.findings[0], b.findings[0]));
 }

@@ -1,8 +1,7 @@
 /** Chooses the findings that a report leads with. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { compareUrgency } from '../../../rules/shared/harm/ranking.ts';
 import type { CheckReport } from './check-report.ts';
-import { entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
+import { bySeverity, entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
 
 const ENTRIES = 3;
 
@@ -19,7 +18,7 @@ export function fixFirst(report: CheckReport, timeoutGroups?: TimeoutGroups): re
   const named = new Set<string>();
   return entries
     .filter(({ findings: [worst] }) => worst.severity !== 'low')
-    .sort((a, b) => compareUrgency(a.findings[0], b.findings[0]))
+    .sort((a, b) => bySeverity(a.findings[0], b.findings[0]))
     .flatMap(({ findings: [finding, ...others] }) => {
       const { rule, location, message, what = message, rankReason = what } = finding;
       // A second entry at one line, or with the same words, tells nothing new.
