@@ -1,0 +1,160 @@
+import { describe, expect, it } from 'vitest';
+import { preconditionNotes } from '../../../src/catalog/index.ts';
+import type { Precondition } from '../../../src/catalog/schema.ts';
+import { checkJson, fallacies } from '../../support/real-cli.ts';
+import { scratch } from '../../support/scratch.ts';
+
+const dependencies = { axios: '1.7.0', express: '4.21.0', got: '14.4.0', ioredis: '5.4.1', pg: '8.13.0', request: '2.88.2' };
+const service = (code: string) => scratch({ 'package.json': JSON.stringify({ dependencies }), 'a.js': code });
+const findingsIn = async (code: string) => (await checkJson(service(code), '--rule', 'require-timeout')).findings;
+const findingIn = async (code: string) => (await findingsIn(code))[0] ?? expect.unreachable();
+
+const run = (body: string) => `export async function run(url, other) { ${body} }`;
+const LOAD = 'let kept; const load = () => fetch(process.env.STOCK);';
+const API = "import axios from 'axios'; const api = axios.create();";
+const APP = "import express from 'express'; const app = express();";
+const REDIS = "import Redis from 'ioredis'; const redis = new Redis();";
+const GOT = "import got from 'got';";
+const onApi = (body: string) => ({ shown: `${API}\n${run(body)}` });
+const onLoad = (body: string) => ({ shown: `${LOAD}\n${run(body)}` });
+
+/** The other code is on line 2. `advice`: the note is about the advice itself. `reworded`: the finding has a message of its own. */
+const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPlace?: true } | 'advice' | 'reworded'> = {
+  'no-pooler': 'advice',
+  'no-transaction': 'advice',
+  'no-idle-connection': 'advice',
+  'small-payloads': 'advice',
+  'timeout-signal': 'advice',
+  'proven-form': 'advice',
+  'no-cancelled-write': 'advice',
+  'no-blocking-command': 'reworded',
+  'no-keyless-payment': onApi("await api.post('/charges', { amount: 1 });"),
+  'no-resent-write': {
+    shown: `${GOT} const api = got.extend({ retry: { limit: 2, methods: ['POST'] } });\n${run("await api.post('parcels');")}`,
+  },
+  'no-repeated-write': onApi("for (;;) { try { return await api.post('/parcels'); } catch {} }"),
+  'no-compensation': onApi("try { await api.put('/parcel'); } catch { await other.refund(); }"),
+  'no-created-id': onApi("return (await api.post('/parcels')).data.id;"),
+  'no-keyless-write': onApi("await api.post('/parcels');"),
+  'read-only-post': { shown: `${API}\nexport const getPrices = () => api.post('/prices');` },
+  'no-upload': onApi("await api.post('/parcels', new FormData());"),
+  'no-download': { shown: `const get = (url) => fetch(url);\n${run('return (await get(url)).blob();')}` },
+  'no-stream': onApi("await api.get('/a', { responseType: 'stream' });"),
+  'no-long-poll': onApi("await api.get('/next?wait=30');"),
+  'no-remote-job': onApi("await api.post('/run');"),
+  'no-long-statement': {
+    shown: `import { Pool } from 'pg'; const pool = new Pool({ host: 'db' });\n${run("await pool.query('REFRESH MATERIALIZED VIEW a');")}`,
+  },
+  'no-shared-client': { shown: `${REDIS} import { use } from 'some-queue'; ${run("await redis.get('a');")}\nuse(redis);` },
+  'handled-error': onLoad('void load();'),
+  'catching-handler': { shown: `${APP} ${LOAD}\napp.get('/', async () => { await load(); });` },
+  'checked-callback': { shown: `import request from 'request'; ${run('request.get({ url },\n(error, reply) => other(reply.body));')}` },
+  'heard-error': { shown: `import http from 'node:http';\n${run('http.get(url, {}, other);')}` },
+  'no-exit': onLoad('await load().catch(() => process.exit(1));'),
+  'no-stored-promise': { shown: `${LOAD} ${run('const pending = load();\nkept = pending;')}` },
+  'no-skipped-cleanup': { shown: `${LOAD} ${run('await load();\nother.release();')}` },
+  'no-state-left': onLoad('kept = true;\nawait load();'),
+  'no-body-fallback': onLoad('return (await load()).json().catch(() => ({}));'),
+  'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
+  'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
+  'no-error-filter': { shown: `${LOAD} ${run("try { await load(); }\ncatch (error) { if (error.code !== 'A') throw error; }")}` },
+  'no-skipped-entry': {
+    guess: `${LOAD} const seen = new Map(); ${run('seen.delete(url); await load();\nseen.set(url, 1);')}`,
+    hasPlace: true,
+  },
+  'no-start-up': { guess: `${LOAD}\nload().catch(() => {});`, hasPlace: true },
+  'no-background-work': { guess: `${LOAD}\nsetInterval(() => load().catch(() => {}), 9);`, hasPlace: true },
+  'catching-framework': { guess: `${APP} ${LOAD}\napp.get('/', async () => { try { await load(); } catch {} });`, hasPlace: true },
+  'known-callers': { guess: `${LOAD} export const make = () => () => load();` },
+  'known-error-path': { guess: `${LOAD} ${run('return { pending: load() };')}` },
+  'known-requests': { guess: `${API} export default api;` },
+  'known-reaction': { guess: `${API} ${run("try { await api.put('/parcel'); } catch { await other.handle(); }")}` },
+};
+
+describe('every caution', () => {
+  const all = Object.entries(CAUTIONS).map(([unmet, example]) => ({ ...preconditionNotes[unmet as Precondition], example }));
+  const examples = all.flatMap(({ example, ...note }) => (typeof example === 'string' ? [] : { ...note, ...example }));
+
+  it('names an action', () => {
+    const action =
+      /(?:, so|[,;]) (?:add|allow|catch|check|clear|end|give|handle|look|read|rethrow|run|set|test|turn|undo|upgrade|wait|wrap) /;
+    expect(all.filter(({ text }) => !action.test(text))).toEqual([]);
+  });
+
+  it.each(examples.filter((one) => 'shown' in one))('about other code names its place: $tag', async ({ tag, shown }) => {
+    const { tags = [], notes = [], suggestion } = await findingIn(shown);
+    expect(tags).toContain(tag);
+    expect(notes[tags.indexOf(tag)]).toMatch(/^[^{]*\ba\.js:2\b[^{]*$/);
+    expect(suggestion).toBeUndefined();
+  });
+
+  it.each(examples.filter((one) => 'guess' in one))('that is a guess only holds back the edit: $tag', async ({ text, guess, hasPlace }) => {
+    const { notes, unsafeSuggestion } = await findingIn(guess);
+    expect([notes, unsafeSuggestion?.reason]).toEqual([undefined, hasPlace ? text.replace('{place}', 'a.js:2') : text]);
+  });
+});
+
+it.each([
+  [['write'], "export const pollOrder = () => fetch('https://depot.io/parcels', { method: 'POST' });"],
+  [['write', 'long poll'], run("await fetch('https://depot.io/parcels?wait=30', { method: 'POST' });")],
+  [['payment', 'upload'], "export const upload = () => fetch('https://bank.io/charges', { method: 'POST' });"],
+  [['write'], `${API} ${run("try { await api.put('/a'); } catch { await other.handle(); } await api.post('/parcels');")}`],
+  [['resent write'], `import request from 'requestretry'; ${run('await request.post({ url });')}`],
+  [['write'], `import request from 'requestretry'; ${run('await request.post({ url, maxAttempts: 1 });')}`],
+  [[], `import request from 'requestretry'; ${run('await request.get({ url });')}`],
+  [['resent write'], `import agent from 'superagent'; ${run('await agent.post(url).retry(2);')}`],
+  [['write'], `${GOT} ${run('await got.post(url);')}`],
+  [['write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST' });")}`],
+  [['write'], `import retrying from 'fetch-retry'; const send = retrying(fetch); ${run("await send(url, { method: 'POST' });")}`],
+  [[], `import { Worker } from 'bullmq'; ${LOAD} export const worker = new Worker('stock', async () => { await load(); });`],
+  [['resent write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST', retry: 2 });")}`],
+  [
+    ['late read'],
+    run('for (const reply of await Promise.all(url.map((one) => fetch(one)))) await other(await reply.json()), await other();'),
+  ],
+  [[], run('for (const one of url) { const reply = await fetch(one); await reply.json(); await other(); }')],
+  [[], run('const reply = await fetch(url); if (!reply.ok) { await other(); return; } return reply.json();')],
+  [['body fallback'], run('const reply = await fetch(url); try { return await reply.json(); } catch { return {}; }')],
+  [[], run("const reply = await fetch(url); if (!reply.ok) other(await reply.text().catch(() => ''));")],
+  [[], run('return (await fetch(url)).json().catch((error) => { throw error; });')],
+  [
+    [],
+    `import { trace } from 'some-tracer'; ${LOAD} const guard = (fn) => { return trace(async () => await fn()); }; export const GET = guard(load);`,
+  ],
+  [
+    ['stored promise'],
+    `import { trace } from 'some-tracer'; ${LOAD} const get = async () => trace(load); ${run('return (kept ??= get());')}`,
+  ],
+])('cautions of %j: %s', async (tags, code) => {
+  expect((await findingIn(code)).tags ?? []).toEqual(tags);
+});
+
+it.each([
+  ['process.env.PATH_OF_RENEWAL', false],
+  ["'/parcels'", true],
+])('advises a duration to a shared helper that posts to %s: %s', async (path, hasDuration) => {
+  const helper = 'const send = (path, method) => fetch(`https://depot.io${path}`, { method });';
+  const { fix } = await findingIn(`${helper} ${run(`await send('/a', 'GET'); await send(${path}, 'POST');`)}`);
+  expect(fix?.includes('5000')).toBe(hasDuration);
+});
+
+it.each([
+  [['expiredSignal'], "app.get('/', () => fetch(url, options));"],
+  [['expiredSignal'], "const load = () => fetch(url, { ...options }); app.get('/', () => load());"],
+  [[], "app.get('/', () => fetch(url, { ...options, signal: AbortSignal.timeout(5000) }));"],
+  [[], "app.get('/', () => { options.signal = AbortSignal.timeout(5000); return fetch(url, options); });"],
+  [[], 'const load = () => fetch(url, options); await load();'],
+])("reports %j for a module's signal in %s", async (ids, use) => {
+  const findings = await findingsIn(`${APP} const url = process.env.STOCK, options = { signal: AbortSignal.timeout(5000) }; ${use}`);
+  expect(findings.map(({ messageId }) => messageId)).toEqual(ids);
+});
+
+it('keeps findings with one fix together, although their cautions name different places', async () => {
+  const routes = Array.from({ length: 3 }, (_, n) => `app.get('/${n}', async () => { await fetch('https://depot.io/${n}'); });`);
+  const root = service([APP, ...routes, 'app.listen(80);'].join('\n'));
+  const { stdout } = await fallacies(root, 'check', '--rule', 'require-timeout');
+  expect(stdout).toContain('3 places');
+  expect(stdout.match(/handler\s+at\s+a\.js:\d/g)).toHaveLength(3);
+  const review: unknown = JSON.parse((await fallacies(root, 'review', '--json')).stdout);
+  expect(review).toHaveProperty('systemRisks', expect.arrayContaining([expect.objectContaining({ id: 'no-timeout', count: 3 })]));
+});
