@@ -183,3 +183,13 @@ describe('any edits of any layout', () => {
     });
   });
 });
+
+it.each(['', 'version: 1\r\nrisks: []\r\n# End\r\n', '{ version: 1 }'])('adds a batch to %j as it adds single entries', (text) => {
+  const edits = ['a', 'b', 'c', 'd'].map((id): EntryEdit => ({
+    action: 'set',
+    section: 'risks',
+    id,
+    values: { title: id, item: '4.6', severity: 'high', reason: 'Why.', places: [{ path: 'a.js', line: 1 }] },
+  }));
+  expect(editAnswers('a.yml', text, edits)).toBe(edits.reduce((before, edit) => editAnswers('a.yml', before, [edit]), text));
+});

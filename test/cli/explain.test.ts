@@ -1,8 +1,11 @@
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { rules } from '../../rules/registry.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { describeLibrary } from '../../src/cli/explain/describe-library.ts';
 import { rulePage } from '../../src/cli/rule-page.ts';
-import { rules } from '../../rules/registry.ts';
+import { write } from '../support/git-repository.ts';
+import { fallacies } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -149,4 +152,12 @@ describe('rules', () => {
     ).toEqual(rules.map(({ id, preset, severity }) => [id, preset, severity]));
     expect(JSON.parse((await runCli(['rules', '--format', 'json'])).stdout)).toHaveLength(rules.length);
   });
+});
+
+it('points to explain if a clean folder has one source file', async () => {
+  const root = scratch({ '.git/': '', 'src/index.js': 'export const a = 1;\n' });
+  expect((await fallacies(root, '.')).stdout).toContain(`fallacies explain ${path.join('src', 'index.js')}`);
+  expect((await fallacies(path.join(root, 'src'), '.')).stdout).toContain('fallacies explain index.js');
+  write(root, 'src/other.js', 'export const b = 1;\n');
+  expect((await fallacies(root, '.')).stdout).not.toContain('explain');
 });

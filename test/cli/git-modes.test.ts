@@ -3,11 +3,13 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
+import { codeBlocks } from '../support/code-blocks.ts';
 import { commitAll, fetching, git, GIT_ENV, SUPPRESSED, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
+import { repository } from '../support/two-commits.ts';
 
 const OLD = { 'a.ts': fetching('a') };
 const SETTINGS = 'fallacies.config.json';
@@ -331,3 +333,50 @@ function markerProgram(): string {
   write(directory, 'post-index-change', '#!/bin/sh\ntouch "$0.ran"\n', 0o755);
   return path.join(directory, 'post-index-change');
 }
+
+describe('comparing HEAD with itself', () => {
+  it.each(['--new-since', '--changed'])('warns under %s, and keeps the exit code', async (flag) => {
+    const { code, stdout, stderr } = await fallacies(
+      repository(),
+      'check',
+      flag,
+      'main',
+      '--format',
+      'github',
+      '--strict-input',
+      '--quiet',
+    );
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^::warning::.*HEAD with itself/);
+    expect(stderr).toContain(`${flag} compared a clean HEAD with itself`);
+  });
+
+  it.each(['old.ts', 'untracked.ts', 'package.json'])('does not warn after a change to %s', async (file) => {
+    const root = repository();
+    write(root, file, '{ }');
+    expect((await fallacies(root, 'check', '--new-since', 'main')).stderr).toBe('');
+  });
+
+  it('does not warn for an earlier commit, or after a deletion', async () => {
+    const root = repository();
+    expect((await fallacies(root, 'check', '--new-since', 'HEAD~1')).stderr).toBe('');
+    rmSync(path.join(root, 'old.ts'));
+    expect((await fallacies(root, 'check', '--new-since', 'main')).stderr).toBe('');
+  });
+});
+
+it.each<[string, Record<string, string>, string, readonly string[]]>([
+  ['--all-files', { PRE_COMMIT: '1' }, '', ['new.ts', 'old.ts']],
+  ['--all-files with a staged text', { PRE_COMMIT: '1' }, 'notes.md', ['new.ts', 'old.ts']],
+  ['--from-ref', { PRE_COMMIT: '1', PRE_COMMIT_FROM_REF: 'HEAD~1', PRE_COMMIT_TO_REF: 'HEAD' }, '', ['new.ts']],
+  ['a run on staged code', { PRE_COMMIT: '1' }, 'staged.ts', ['staged.ts']],
+  ['a commit without code', { PRE_COMMIT: '1', GIT_INDEX_FILE: '.git/index' }, 'notes.md', []],
+  ['another hook runner', {}, '', []],
+])('the documented pre-commit hook judges the files of %s', async (_, env, staged, expected) => {
+  const argv = /entry: \S+ (.*)/.exec(codeBlocks('ci.md', 'yaml').join('\n'))?.[1]?.split(' ') ?? [];
+  const cwd = repository();
+  if (staged) write(cwd, staged, fetching('staged'));
+  git(cwd, 'add', '-A');
+  const { code, stdout } = await runCli([...argv, '--format', 'compact'], { cwd, analyse, env: { ...GIT_ENV, ...env } });
+  expect([code, stdout.match(/^\w+\.ts/gm) ?? []]).toEqual([Math.min(expected.length, 1), expected]);
+});

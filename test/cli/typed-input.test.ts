@@ -1,9 +1,11 @@
 import { readdirSync, readFileSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
 import type { Review } from '../../src/index.ts';
 import { answerProject, answersText, SIGNED } from '../support/answer-project.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
+import { runCli } from '../support/run-cli.ts';
 
 const configured = (settings: object): string => answerProject({ 'fallacies.config.json': JSON.stringify(settings) });
 
@@ -76,4 +78,9 @@ it('keeps the baseline if new findings would make it too large to read', async (
   expect([code, stderr]).toEqual([2, expect.stringContaining('fallacies-baseline.json cannot be written: it is larger than 32 MiB')]);
   expect(readFileSync(path.join(root, 'fallacies-baseline.json')).equals(Buffer.from(text))).toBe(true);
   expect(readdirSync(root)).toEqual(files);
+});
+
+it('refuses a deeply nested value on standard input', async () => {
+  const stdin = `{"id":"4.6","why":${'['.repeat(1e5)}${']'.repeat(1e5)}}`;
+  expect((await runCli(['answer', '--stdin'], { cwd: answerProject(), analyse, stdin })).stderr).toContain('why is nested too deeply');
 });

@@ -2,6 +2,7 @@ import { truncateSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { createFileHost, LIMITS, parseData } from '../../src/discover/index.ts';
+import { answerProject } from '../support/answer-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -64,4 +65,9 @@ it('reads what is within the limits', () => {
   const files = { 'calls.ts': `await axios.get('${'x'.repeat(200)}');\n`.repeat(20_000), 'pnpm-lock.yaml': '#\n'.repeat(6e6) };
   const host = createFileHost(scratch(files));
   for (const [name, text] of Object.entries(files)) expect(host.readText(name)?.length).toBe(text.length);
+});
+
+it('refuses YAML with too many tokens', async () => {
+  const { code, stderr } = await fallacies(answerProject({ 'design-review.yml': '- a\n'.repeat(1e6) }), 'answer', '--list');
+  expect([code, stderr]).toEqual([2, expect.stringContaining('more than 500000 YAML tokens')]);
 });

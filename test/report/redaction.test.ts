@@ -207,3 +207,36 @@ describe('review', () => {
     expect(Object.keys(files).map(lines)).toEqual([undefined, undefined, undefined, ['data:', '  a: …']]);
   });
 });
+
+it.each([
+  "const password =\n'hunter2';",
+  "use('postgres://app:hunter2@db/a');",
+  "use(env.API_KEY ?? 'hunter2');",
+  "use('/a?token=hunter2');",
+  "use(new Sequelize('shop', env.USER, 'hunter2', { host }));",
+  "use(Buffer.from('app:hunter2').toString('base64'));",
+  'use(btoa(`${user}:hunter2`));',
+  "use('redis-server --requirepass hunter2 --port 6379');",
+  "use(['--requirepass', 'hunter2']);",
+])('masks the secret of %s in a code frame', async (line) => {
+  const root = scratch({ 'package.json': '{}', 'src/index.js': `${line} await fetch('https://a.test'); set('paid');\n` });
+  const { stdout } = await fallacies(root, 'check');
+  expect(stdout).toContain(line.split('\n').at(-1)?.replace('hunter2', '*******'));
+  expect(stdout).toContain("set('paid')");
+});
+
+it.each([
+  'a: |\n  hunter2:',
+  'a: !x >- # b\n\n  name: hunter2',
+  'stringData:\n  host: hunter2',
+  'a: "b\n  hunter2: c"',
+  'a = <<E\nhunter2: b\nE',
+])('hides the content of %j in an excerpt', (text) => {
+  const shown = redactedLines('a.yml', `${text}\nreplicas: 2`)?.join('\n');
+  expect(shown).not.toContain('hunter2');
+  expect(shown).toContain('replicas: 2');
+});
+
+it('shows status words in an excerpt, but no other word', () => {
+  expect(redactedLines('a.js', "set('paid', 'swordfish')\npassword = 'open'")).toEqual(["set('paid', '…')", "password = '…'"]);
+});

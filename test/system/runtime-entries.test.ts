@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { get, reviewOf, type Files } from './support.ts';
+import { get, reviewOf, type Files, service } from './support.ts';
 
 const CALL = get('https://stock.acme.dev', 5000);
 const BODY = `{ return await ${CALL}; }`;
@@ -60,5 +60,21 @@ describe('entry points of runtimes and frameworks', () => {
     });
     expect(findings).toMatchObject([{ rule: 'require-timeout' }]);
     expect(services.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name: 'fetch' }]);
+  });
+});
+
+describe('a loop that start-up enters', () => {
+  const call = `await ${get('https://tides.acme.dev')};`;
+  const pause = 'await new Promise((done) => setTimeout(done, 30000));';
+
+  it.each([
+    [`while (true) { ${call} ${pause} }`, 1],
+    [`for (;;) { try { ${call} } catch { console.log(1); } ${pause} }`, 1],
+    [`while (true) { try { ${call} return; } catch { ${pause} } }`, 0],
+    [`let up = false; while (!up) { ${call} up = true; ${pause} }`, 0],
+    [`while (true) { console.log(1); ${pause} }`, 0],
+  ])('%s gives %i entry points', async (loop, expected) => {
+    const { services = [] } = await reviewOf(service('tides', `async function watch() { ${loop} }\nwatch();`));
+    expect(services.flatMap(({ entryPoints }) => entryPoints)).toHaveLength(expected);
   });
 });

@@ -72,3 +72,47 @@ describe('the review lists each worker once, with its work', () => {
     expect(await listed(code, { 'jobs/package.json': manifest })).toEqual([expect.stringMatching(/define bills \| Agenda \| never \| 1$/)]);
   });
 });
+
+describe('a NestJS job', () => {
+  const jobs = (registration, name = '') => ({
+    'package.json': JSON.stringify({ name: 'shop', dependencies: { '@nestjs/bull': '10.0.0', bull: '4.12.0' } }),
+    'main.ts': `import { BullModule, InjectQueue, Process, Processor } from '@nestjs/bull';
+      import { Queue } from 'bull';
+      export const queues = ${registration};
+      export class Orders {
+        constructor(@InjectQueue('labels') private readonly queue: Queue) {}
+        async place() { await this.queue.add({ total: 5 }); }
+      }
+      @Processor('labels')
+      export class Printer { @Process(${name}) async print() { await ${get('https://print.acme.dev')}; } }`,
+  });
+  const plain = "BullModule.registerQueue({ name: 'labels' })";
+
+  it.each([
+    ['', 'labels'],
+    ['{ concurrency: 2 }', 'labels'],
+    ["'reprint'", 'reprint'],
+    ["{ name: 'reprint' }", 'reprint'],
+  ])('with @Process(%s) is named %s', async (given, name) => {
+    expect((await reviewOf(jobs(plain, given))).workers).toMatchObject([{ kind: 'job', name }]);
+  });
+
+  it.each([
+    [plain, '1 (default of Bull)'],
+    ['Object.keys(process.env).map((name) => BullModule.registerQueue({ name, defaultJobOptions: { attempts: 4 } }))', 'unknown'],
+  ])('of %s has the attempts %s', async (registration, text) => {
+    expect((await reviewOf(jobs(registration))).workers).toMatchObject([{ attempts: [{ text }] }]);
+  });
+});
+
+it.each([
+  ["redis.publish('refresh', to)", false],
+  ["next.add('refresh', { to })", false],
+  ['mail.sendMail({ to })', true],
+])('%s in a loop sends to a list: %s', async (call, isList) => {
+  const code = `import { Queue, Worker } from 'bullmq';\nimport Redis from 'ioredis';\nimport nodemailer from 'nodemailer';
+    const redis = new Redis();\nconst next = new Queue('screens');\nconst mail = nodemailer.createTransport({});
+    new Worker('prices', async (job) => { for (const to of job.data.list) await ${call}; });`;
+  const { workers = [] } = await reviewOf(service('jobs', code));
+  expect(workers.map(({ repeats }) => JSON.stringify(repeats).includes('messages to a list'))).toEqual([isList]);
+});

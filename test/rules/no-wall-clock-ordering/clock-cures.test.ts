@@ -1,15 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { CLIENTS, reportsOf, saying } from '../../support/rules/clock-cures.ts';
 import { runCase } from '../../support/run-case.ts';
-
-const CLIENTS = `import { PrismaClient } from '@prisma/client'; import { Pool } from 'pg'; import mongoose from 'mongoose';
-const prisma = new PrismaClient(); const pool = new Pool(); const Note = mongoose.model('Note', new mongoose.Schema({}));`;
-
-async function reportsOf(rule: string, code: string): Promise<readonly string[]> {
-  const { findings, hotspots } = await runCase({ rule, files: new Map([['service.ts', `${CLIENTS}\n${code}`]]), marks: [] }, true);
-  return [...findings.map(({ message }) => message), ...hotspots.filter((one) => one.rule === rule).map(({ question }) => question)];
-}
-
-const saying = (text: string | undefined): readonly unknown[] => (text === undefined ? [] : [expect.stringContaining(text)]);
 
 describe('the overlap of a cursor', () => {
   it.each([
@@ -49,31 +40,5 @@ describe('a helper that writes if the stored time is in the past', () => {
       await put(id, text);
     }`;
     expect(await reportsOf('no-wall-clock-ordering', code)).toEqual(saying(report));
-  });
-});
-
-describe('a version that guards a write', () => {
-  const update = (where: string, data: string): string => `await prisma.note.updateMany({ where: { ${where} }, data: { text, ${data} } });`;
-  const RAISED = 'version: { increment: 1 }';
-  const compared = (lock: string): string => `const client = await pool.connect(); await client.query('BEGIN');
-    const { rows } = await client.query('SELECT version FROM notes WHERE id = $1${lock}', [id]);
-    if (rows[0].version !== base) return;
-    await client.query('UPDATE notes SET text = $2, version = $3 WHERE id = $1', [id, text, base + 1]);
-    await client.query('COMMIT');`;
-
-  it.each([
-    [update('id, version: base', ''), 'does not raise it'],
-    [update('id', 'version: base + 1'), 'does not test the current one'],
-    [compared(''), 'does not test the current one'],
-    [update('id, version: { gte: base }', RAISED), 'accepts a row that is newer'],
-    [update('id, version: base', RAISED), undefined],
-    [update('id, version: base', 'version: base + 1'), undefined],
-    [update('id, version: { lt: base }', 'version: base'), undefined],
-    [update('id', RAISED), undefined],
-    [update('name: id, version: base', ''), undefined],
-    [update('id, version: base', '') + update('id', RAISED), undefined],
-    [compared(' FOR UPDATE'), undefined],
-  ])('%s', async (body, report) => {
-    expect(await reportsOf('no-lost-update', `export async function save(id, text, base) { ${body} }`)).toEqual(saying(report));
   });
 });

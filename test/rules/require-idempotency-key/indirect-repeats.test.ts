@@ -18,22 +18,6 @@ describe.each([
   });
 });
 
-describe('a listener that reconnects', () => {
-  it.each([
-    ['new net.Socket()', `on('close', () => link.connect(4001))`, 'finding'],
-    ['new net.Socket()', `once('close', () => link.connect(4001))`, 'nothing'],
-    ['new net.Socket()', `on('end', () => link.connect(4001))`, 'nothing'],
-    ['new net.Socket()', `on('close', () => other.connect(4001))`, 'nothing'],
-    ['new net.Socket()', `on('close', async () => { await sleep(100 * 2 ** attempt++); link.connect(4001); })`, 'nothing'],
-    ['new net.Socket()', `on('close', () => setTimeout(() => link.connect(4001), 100 * 2 ** attempt++))`, 'nothing'],
-    ['new Redis()', `on('close', () => link.connect())`, 'nothing'],
-  ])('%s.%s', async (client, listener, expected) => {
-    const source = `import net from 'node:net'; import Redis from 'ioredis'; import { setTimeout as sleep } from 'node:timers/promises';
-      let attempt = 0; const other = new net.Socket(); const link = ${client}; link.${listener};`;
-    expect(await reported('require-backoff', source)).toBe(expected);
-  });
-});
-
 describe('a Redis pipeline in a webhook', () => {
   const add = `await redis.multi().set(event.id, 1).incrby(key, event.data.object.amount).exec();`;
 

@@ -1,34 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { reported } from '../../support/reported.ts';
-
-const webhook = (body: string) => `import express from 'express'; import knex from 'knex'; import Stripe from 'stripe';
-  const db = knex({ client: 'pg', connection: process.env.DB }), stripe = new Stripe('key');
-  async function save(id) { await db('bills').where({ id }).update({ state: 'paid' }); }
-  async function saveAndAnswer(id, res) { await save(id); res.end(); }
-  async function start(id) { void save(id); }
-  async function lock(trx, id) { if ((await trx('holds').where({ id }).forUpdate()).length === 0) throw new Error('gone'); }
-  async function find(trx, id) { if ((await trx('holds').where({ id })).length === 0) throw new Error('gone'); }
-  express().post('/paid', async (req, res) => {
-    const { id, phone, lines } = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], 'secret');
-    ${body}
-  });`;
-
-describe('the work of a webhook', () => {
-  it.each([
-    ['hotspot', 'save(id); res.end();'],
-    ['hotspot', 'res.end(); void save(id);'],
-    ['hotspot', 'await start(id); res.end();'],
-    ['hotspot', 'setImmediate(() => save(id)); res.end();'],
-    ['hotspot', 'lines.forEach(async (line) => { await save(line); }); res.end();'],
-    ['nothing', 'await save(id); res.end();'],
-    ['nothing', 'await Promise.all(lines.map((line) => save(line))); res.end();'],
-    ['nothing', 'save(id).then(() => res.end());'],
-    ['nothing', 'saveAndAnswer(id, res);'],
-    ['nothing', "await db('inbox').insert({ id }); save(id); res.end();"],
-  ])('gives %s for %s', async (result, body) => {
-    expect(await reported('no-early-ack', webhook(body))).toBe(result);
-  });
-});
+import { webhook } from '../../support/rules/stripe-webhook.ts';
 
 describe('a webhook that consumes a row', () => {
   const post = "await trx('postings').insert({ cents: 5 });";

@@ -1,19 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { analyse } from '../../../src/api/index.ts';
-import { scratch } from '../../support/scratch.ts';
-
-const dependencies = { axios: '^1.7.0', ioredis: '^5.4.0', pg: '^8.13.0', redis: '^4.7.0', ws: '^8.18.0' };
-const LATE = "const late = (ms) => new Promise((_, reject) => setTimeout(() => reject(new Error('late')), ms));";
-
-/** The messages of one rule's findings, and the questions of its hotspots. */
-async function reported(code: string, rule = 'require-timeout') {
-  const root = scratch({ 'package.json': JSON.stringify({ dependencies }), 'src/index.ts': `${LATE} ${code}` });
-  const { findings, hotspots = [] } = await analyse({ root, hotspots: true });
-  return {
-    messages: findings.filter((one) => one.rule === rule).map(({ message }) => message),
-    questions: hotspots.filter((one) => one.rule === rule).map(({ question }) => question),
-  };
-}
+import { reported } from '../../support/rules/followed-advice.ts';
 
 const NOTHING = { messages: [], questions: [] };
 const ioredis = (options: string, call: string) =>
@@ -73,31 +59,6 @@ describe('a client with some cured calls', () => {
   it('names none before the first cure, and is clear after the last', async () => {
     expect((await reported(nodeRedis("await bus.ts.get('rain');"))).messages).toEqual([expect.not.stringContaining('left')]);
     expect(await reported(nodeRedis(raced))).toEqual(NOTHING);
-  });
-});
-
-describe('a reconnect', () => {
-  const both = "socket.on('error', () => later()); socket.on('close', () => later());";
-  const plain = 'setTimeout(dial, 10000);';
-
-  it.each([
-    [both, plain, true],
-    ['socket.onerror = later; socket.onclose = later;', plain, true],
-    [both, 'if (stopped) return; timer = setTimeout(dial, 10000);', true],
-    ["socket.on('error', console.error); socket.on('close', later);", plain, false],
-    [both, 'clearTimeout(timer); timer = setTimeout(dial, 10000);', false],
-    [both, 'stop(); timer = setTimeout(dial, 10000);', false],
-    [both, 'if (timer) return; timer = setTimeout(dial, 10000);', false],
-    [both, 'if (pending) return; pending = true; setTimeout(dial, 10000);', false],
-  ])('with %s and %s is told to keep one timer: %s', async (listeners, schedule, isTold) => {
-    const code = `import WebSocket from 'ws'; let timer, pending = false, stopped = false;
-      export function stop() { clearTimeout(timer); }
-      export function close() { stopped = true; stop(); }
-      function later() { ${schedule} }
-      function dial() { pending = false; const socket = new WebSocket(process.env.PRICES); socket.on('open', () => { timer = undefined; }); ${listeners} }
-      dial();`;
-    const { messages } = await reported(code, 'require-jitter');
-    expect(messages.map((message) => message.includes('one pending timer'))).toEqual([isTold]);
   });
 });
 

@@ -1,14 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { analyse } from '../../../src/api/index.ts';
-import { scratch } from '../../support/scratch.ts';
-
-/** The messages of one rule's findings, joined. */
-async function said(dependencies: object, code: string, rule = 'require-timeout', options?: object): Promise<string> {
-  const fallacies = options && { rules: { [rule]: { options } } };
-  const root = scratch({ 'package.json': JSON.stringify({ dependencies, fallacies }), 'src/index.ts': code });
-  const { findings } = await analyse({ root, contexts: ['server'], rules: [rule] });
-  return findings.map(({ message }) => message).join('\n');
-}
+import { said } from '../../support/rules/advice-text.ts';
 
 describe('a dead connection', () => {
   const knex = "import knex from 'knex'; export const db = knex({ client: 'pg', connection: { host: 'db' } });";
@@ -145,47 +136,4 @@ it.each([
   const code = `import { createTransport } from 'nodemailer'; const mail = createTransport({ host: 'smtp' });
     export const run = async (to) => await mail.sendMail({ to, signal: AbortSignal.timeout(9000) });`;
   expect(await said({ nodemailer }, code, 'require-timeout', { coverage: 'attempt' })).toMatch(expected);
-});
-
-it.each([
-  ["['balance']", false],
-  ["['state']", false],
-  ["['nickname']", true],
-  ["{ exclude: ['nickname'] }", false],
-  ["{ exclude: ['balance', 'state'] }", true],
-])('loses an update under optimisticConcurrency %s: %s', async (setting, isLost) => {
-  const code = `import mongoose from 'mongoose'; import express from 'express';
-    const Wallet = mongoose.model('Wallet', new mongoose.Schema({ balance: Number }, { optimisticConcurrency: ${setting} }));
-    express().post('/:id', async ({ params, body }) => {
-      const wallet = await Wallet.findById(params.id); wallet.balance = wallet.balance + body.amount; wallet.state = body.state; await wallet.save();
-    });`;
-  expect((await said({ mongoose: '9.14.2' }, code, 'no-lost-update')) !== '').toBe(isLost);
-});
-
-describe('jitter in options', () => {
-  it('is a strategy in Bull', async () => {
-    const queue = (type: string, settings = ''): Promise<string> =>
-      said(
-        { bull: '4.16.5' },
-        `import Queue from 'bull';
-        export const jobs = new Queue('jobs', { defaultJobOptions: { attempts: 6, backoff: { type: '${type}', delay: 750 } }, ${settings} });`,
-        'require-jitter',
-      );
-    expect(await queue('exponential')).toContain('settings.backoffStrategies');
-    expect(
-      await queue('spread', 'settings: { backoffStrategies: { spread: (n) => Math.round(2 ** n * 750 * (1 + Math.random() / 2)) } }'),
-    ).toBe('');
-  });
-
-  it('is drawn for each job in Bee-Queue', async () => {
-    const job = (delay: string): Promise<string> =>
-      said(
-        {},
-        `import Queue from 'bee-queue'; const jobs = new Queue('jobs');
-        export const add = (data) => jobs.createJob(data).retries(5).backoff('exponential', ${delay}).save();`,
-        'require-jitter',
-      );
-    expect(await job('750')).toContain('For each job');
-    expect(await job('Math.round(750 * (1 + Math.random() / 2))')).toBe('');
-  });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drivers } from '../../../../lab/misses/drivers.ts';
 import { analyse } from '../../../../src/engine/analyse.ts';
+import { findings, STRIPE, PG } from '../../../support/rules/versioned-findings.ts';
 import { scratch } from '../../../support/scratch.ts';
 
 const SELECT = "'SELECT status, total FROM orders WHERE id = $1'";
@@ -78,5 +79,51 @@ describe('a version check whose result is a pair', () => {
     expect((await check('typeorm', 'no-lost-update', body)).judgements.filter(({ verdict }) => verdict === 'holds')).toHaveLength(
       1 - undecided,
     );
+  });
+});
+
+describe('the result of a miss', () => {
+  it.each([
+    ["update({ status: 'paid' })", 1],
+    ["update({ status: 'paid', count: 1 })", 1],
+    ["update({ status: 'paid' }, { count: 'exact' })", 0],
+    ["delete({ count: 'exact' })", 0],
+  ])('has a count in Supabase only on request: %s', async (write, count) => {
+    const code = `${STRIPE} import { createClient } from '@supabase/supabase-js'; const db = createClient(process.env.URL, process.env.KEY);
+      export async function pay(id) {
+        const { data: payout } = await db.from('payouts').select().eq('id', id).single().throwOnError();
+        if (payout.status !== 'due') return;
+        const { count, error } = await db.from('payouts').${write}.eq('id', id).eq('status', 'due');
+        if (error || count === 0) return;
+        await stripe.transfers.create({ amount: payout.amount });
+      }`;
+    expect(await findings('no-check-then-act', {}, code)).toHaveLength(count);
+  });
+
+  it.each([
+    ['4.7.1', '=== false', true],
+    ['4.7.1', '=== 0', false],
+    ['4.7.1', '== 0', true],
+    ['6.4.0', '=== 0', true],
+    ['6.4.0', '=== false', false],
+    ['6.4.0', '== false', true],
+  ])('of setNX in node-redis %s is %s: %s', async (redis, test, isGuard) => {
+    const code = `${STRIPE} ${PG} import express from 'express'; import { createClient } from 'redis';
+      const pool = new Pool(), redis = createClient();
+      express().post('/webhook', async (request, response) => {
+        const event = stripe.webhooks.constructEvent(request.body, request.headers['stripe-signature'], process.env.SECRET);
+        if ((await redis.setNX(\`seen:\${event.id}\`, '1')) ${test}) return response.end();
+        await pool.query('UPDATE wallets SET balance = balance + 5 WHERE id = $1', [event.data.object.customer]);
+        response.end();
+      });`;
+    const root = scratch({ 'package.json': JSON.stringify({ dependencies: { redis } }), 'src/app.ts': code });
+    const { hotspots = [], findings: found } = await analyse({
+      root,
+      rules: ['require-idempotency-key'],
+      contexts: ['server'],
+      hotspots: true,
+    });
+    // A working claim commits before the credit, which leaves a hotspot.
+    expect([found.length, hotspots.length]).toEqual(isGuard ? [0, 1] : [1, 0]);
   });
 });
