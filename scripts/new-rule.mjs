@@ -74,8 +74,8 @@ TODO the libraries and forms of code, or delete this section.
 `,
   [`fixtures/rules/${id}/server.ts`]: `// TODO a small service, its lines marked with the verdict and the rule, and a near miss beside each report.
 `,
-  [`test/rules/${id}.test.ts`]: `import { expect, it } from 'vitest';
-import rule from '../../rules/${id}/index.ts';
+  [`test/rules/${id}/rule.test.ts`]: `import { expect, it } from 'vitest';
+import rule from '../../../rules/${id}/index.ts';
 
 it('TODO says what breaks, from sites as literals', () => {
   expect(rule.description).not.toContain('TODO');

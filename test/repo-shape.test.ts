@@ -35,6 +35,11 @@ describe('a rule', () => {
     expect(rules.map((rule) => rule.id)).toEqual(ids);
   });
 
+  it('has its tests in test/rules/RULE, or in test/rules/shared if they span rules', () => {
+    const homes = [...ids, 'shared', 'cases.test.ts', 'fixtures.test.ts', 'pages.test.ts', 'whole-advice.test.ts'];
+    expect(filesUnder('test/rules').filter((file) => isCode(file) && !homes.includes(file.split('/')[2] ?? ''))).toEqual([]);
+  });
+
   describe.each(ids)('%s', (id) => {
     const page = has(`rules/${id}/index.md`) ? read(`rules/${id}/index.md`) : '';
     const cases = filesUnder(`fixtures/rules/${id}`).map(read);
