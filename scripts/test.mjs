@@ -11,6 +11,7 @@ import { startProgress } from './test-progress.mjs';
 import { V8_FLAGS } from './v8-flags.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
+const SLOWEST_FILES = 20;
 const tally = { passed: 0, failed: 0 };
 /** Printed before the last line. */
 const summary = [];
@@ -60,6 +61,20 @@ function summariseSkipped(tests) {
   }
 }
 
+/** Elapsed time, which includes loading a file. A worker's first file also loads the sources. */
+function printSlowest(modules) {
+  const times = modules.map((module) => {
+    const { collectDuration, duration } = module.diagnostic();
+    const longest = Math.max(0, ...[...module.children.allTests()].map((test) => test.diagnostic()?.duration ?? 0));
+    return { name: module.relativeModuleId, total: collectDuration + duration, longest };
+  });
+  const column = (ms) => `${(ms / 1000).toFixed(1)} s`.padStart(9);
+  console.log('The slowest files, and the longest test of each:');
+  for (const { name, total, longest } of times.sort((a, b) => b.total - a.total).slice(0, SLOWEST_FILES)) {
+    console.log(`${column(total)}${column(longest)}  ${name}`);
+  }
+}
+
 async function runTests() {
   const browser = await provideBrowser();
   if (browser === undefined) process.env.FALLACIES_TEST_NO_BROWSER = '1';
@@ -86,6 +101,7 @@ async function runTests() {
   const tests = modules.flatMap((module) => [...module.children.allTests()]);
   if (isDefaultRun) summary.push(`More test files run with \`npm test -- --all\`: ${leftOut.length}`);
   summariseSkipped(tests);
+  printSlowest(modules);
   await vitest.close();
 }
 

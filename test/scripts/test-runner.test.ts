@@ -41,6 +41,7 @@ it('runs whole files, and ends with what it left out, the reasons for skips and 
     '1 skipped: needs git',
     '21 passed, 0 failed',
   ]);
+  expect(lines.join('\n')).toMatch(/The slowest files.*(?:\n +[\d.]+ s +[\d.]+ s {2}test\/\w+\.test\.ts){2}/);
   expect(status).toBe(0);
 });
 
