@@ -1,3 +1,4 @@
+import { keepingLast } from '../base/keeping-last.ts';
 import type {
   ActionEntry,
   Answer,
@@ -85,7 +86,7 @@ type Signature = Pick<FileEntry, 'by' | 'on'>;
 
 /** Reads the text of an answers file. It is usable only if there are no problems. */
 export function parseAnswers(path: string, text: string): { file: AnswersFile; problems: readonly Problem[] } {
-  const tree = parseTextTree(text);
+  const tree = treeOf(text);
   if ('message' in tree) return { file: { items: [] }, problems: [tree] };
   const reader = new FieldReader(tree);
   const file = { ...new AnswersReader(path, tree, reader).file(), ...readRetired(text) };
@@ -98,6 +99,9 @@ export function parseValidAnswers(path: string, text: string): AnswersFile {
   if (problems.length === 0) return file;
   throw new InputError(problems.map(({ line, message }) => `${path}:${line}: ${message}`).join('\n'));
 }
+
+/** One command reads the same text several times. */
+const treeOf = keepingLast(parseTextTree);
 
 class AnswersReader {
   readonly #risksById = new Map<string, Field>();

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { keepingLast } from '../base/keeping-last.ts';
 import type { AnswersFile, Review } from '../../checklist/index.ts';
 import { parseValidAnswers, resolveReferences } from '../answers/index.ts';
 import { decodeText, DISK, existsIn, parseLimitedYaml, type FileSystem } from '../discover/index.ts';
@@ -36,6 +37,10 @@ export function misplacedAnswers(
     .map((file) => `${file} is not read: answers belong at the root of the repository`);
 }
 
+export const checkYamlLimits = keepingLast((text: string): void => {
+  parseLimitedYaml(text.replace(/\r\n?/g, '\n'));
+});
+
 /** The decoded text of the answers file, within the limits for YAML. */
 export function readAnswersText(root: string, name: string, fileSystem: FileSystem): string {
   const file = path.join(root, name);
@@ -43,7 +48,7 @@ export function readAnswersText(root: string, name: string, fileSystem: FileSyst
   let text: string;
   try {
     text = decodeText(fileSystem.read(file));
-    parseLimitedYaml(text.replace(/\r\n?/g, '\n'));
+    checkYamlLimits(text);
   } catch (error) {
     throw new InputError(`${name} cannot be read: ${(error as Error).message}`);
   }

@@ -7,8 +7,8 @@ import type { AnswersFile } from '../../checklist/index.ts';
 import { editInSteps, parseValidAnswers, type EntryEdit } from '../answers/index.ts';
 import { encoderOf, type Encoder } from '../base/encoders.ts';
 import { InputError } from '../base/input-error.ts';
-import { DISK, parseLimitedYaml } from '../discover/index.ts';
-import { ANSWERS_FILE, findAnswersFile, readAnswersText } from './answers-file.ts';
+import { DISK } from '../discover/index.ts';
+import { ANSWERS_FILE, checkYamlLimits, findAnswersFile, readAnswersText } from './answers-file.ts';
 import { replaceFile } from './write-file.ts';
 
 /** A lock that was not renewed for this long belongs to a process that died. */
@@ -79,7 +79,7 @@ async function rewrite(root: string, name: string, edits: Edits, lockLost: Abort
   }
   if (text === original.text) return;
   // Throws if the file has outgrown what a review reads.
-  parseLimitedYaml(text.replace(/\r\n?/g, '\n'));
+  checkYamlLimits(text);
   lockLost.throwIfAborted();
   // An editor takes no lock.
   if (!isDeepStrictEqual(readOriginal(root, name).bytes, original.bytes)) {
