@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
-import { fallacies } from '../support/real-cli.ts';
+import { fallacies, sharingReviews } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 export const GATES = ['--fail-on', 'low', '--fail-on-empty', '--strict-input', '--strict-suppressions'];
@@ -42,7 +42,7 @@ export function storedRelease(version: string, service: string) {
   function copyOfService(): string {
     const root = path.join(scratch(), service);
     cpSync(path.join(frozen, service), root, { recursive: true });
-    return root;
+    return sharingReviews(root);
   }
 
   /** Merges the stored review with today's review of a service that calls mail.example. */

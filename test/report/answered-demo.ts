@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { hostile } from '../support/hostile.ts';
+import { sharingReviews } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { DEMO, HOSTILE_NAMES } from './reviews.ts';
 
@@ -83,7 +84,7 @@ export function answeredDemo(suffix = ''): string {
     'early-ack': { owner: `shipping team${suffix}`, due: '2027-02-01' },
   };
   const root = scratch();
-  cpSync(DEMO, root, { recursive: true });
+  cpSync(DEMO, sharingReviews(root), { recursive: true });
   const file = { version: 1, by: `Ada${suffix}`, on: '2027-01-04', answers, risks, triage };
   writeFileSync(path.join(root, 'design-review.yml'), JSON.stringify(file, undefined, 2));
   return root;

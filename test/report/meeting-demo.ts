@@ -1,6 +1,7 @@
 /** A copy of the demo whose answers file has every field of the meeting document. */
 import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { sharingReviews } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { DEMO } from './reviews.ts';
 
@@ -83,7 +84,7 @@ export function meetingDemo(suffix = '', proposed = true): string {
     guidelines: { 3: { rating: 'not met', holds, gaps, risks: ['twice'], proposed } },
   };
   const root = scratch();
-  cpSync(DEMO, root, { recursive: true });
+  cpSync(DEMO, sharingReviews(root), { recursive: true });
   writeFileSync(path.join(root, 'design-review.yml'), JSON.stringify(file, undefined, 2));
   return root;
 }

@@ -5,9 +5,10 @@ import { fill } from '../../rules/shared/core/define-rule.ts';
 import { rulesSharingCauses } from '../../rules/shared/core/one-cause.ts';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
+import { fixturesWithCautions } from '../support/cautions.ts';
 import { differences } from '../support/compare.ts';
 import { readMarks } from '../support/marks.ts';
-import { runCase } from '../support/run-case.ts';
+import { runCase, type Judged } from '../support/run-case.ts';
 import { wordingList, wordingsOf, type Wording } from '../support/wordings.ts';
 
 const cases = readCases(fileURLToPath(new URL('../../fixtures/rules', import.meta.url)));
@@ -15,6 +16,7 @@ const rules = [...new Set(cases.map(({ rule }) => rule))];
 
 describe('fixtures of the rules', () => {
   const printed = new Map<string, readonly Wording[]>();
+  const found = new Map<string, Judged['findings']>();
 
   it.each(rules)('%s has cases that break, and near misses', (rule) => {
     const verdicts = cases.filter((fixture) => fixture.rule === rule).flatMap(({ marks }) => marks.map(({ verdict }) => verdict));
@@ -26,6 +28,7 @@ describe('fixtures of the rules', () => {
     expect(fixture.marks.length).toBeGreaterThan(0);
     const { judgements, findings } = await runCase(fixture);
     printed.set(fixture.name, wordingsOf(fixture, findings));
+    found.set(fixture.name, findings);
     expect(differences(fixture, judgements, findings)).toEqual([]);
     const ungrouped = judgements.filter(({ rule, yieldsTo }) => yieldsTo?.rules.some((other) => !rulesSharingCauses(rule).includes(other)));
     expect(ungrouped, 'yields to a rule outside its group in rules/shared/core/one-cause.ts').toEqual([]);
@@ -47,6 +50,7 @@ describe('fixtures of the rules', () => {
   it('print the advice in wordings.md, which `npm run wordings` updates', async ({ skip }) => {
     if (printed.size < cases.length) skip();
     await expect(wordingList([...printed.values()].flat())).toMatchFileSnapshot('wordings.md');
+    await expect(fixturesWithCautions(found)).toMatchFileSnapshot('with-cautions.txt');
   });
 });
 

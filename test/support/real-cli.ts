@@ -7,6 +7,12 @@ import { runCli, type CliResult } from './run-cli.ts';
 /** Projects that `answer` has run in. Their tests review the same code again and again, so they share the product's cache. */
 const answered = new Set<string>();
 
+/** For a copy of code that other tests review too. */
+export function sharingReviews(root: string): string {
+  answered.add(root);
+  return root;
+}
+
 function envFor(cwd: string, command: string | undefined): Record<string, string | undefined> {
   if (command === 'answer') answered.add(cwd);
   return answered.has(cwd) && (command === 'answer' || command === 'review') ? SHARING_ENV : GIT_ENV;

@@ -3,6 +3,7 @@ import path from 'node:path';
 import parser from '@typescript-eslint/parser';
 import { Linter } from 'eslint';
 import plugin from '../../src/eslint/index.ts';
+import { hasCautions } from './cautions.ts';
 import { checkJson, fallacies } from './real-cli.ts';
 import { scratch } from './scratch.ts';
 
@@ -14,8 +15,6 @@ const COMMANDS = [
 
 /** Formats wrap, escape and mark up a text, but keep its letters and digits. */
 const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z\d]/gi, '');
-
-export const hasCautions = ({ fix = '', notes }: { fix?: string; notes?: readonly string[] }) => notes !== undefined || fix.includes('. ');
 
 /** For each output that prints a fix with notes, whether all its notes are there. */
 export async function adviceIn(files: ReadonlyMap<string, string>) {
