@@ -7,6 +7,6 @@ import { isRemote, targetsLoopback } from '../../deadlines/index.ts';
 /** Sets `loopback` if all of the retried code is resolved, and each of its requests has a literal loopback address. */
 export function loopbackFacts(program: Program, retried: readonly Reach[]): Pick<RetryConstruct, 'loopback'> {
   const staysOnMachine = ({ calls, complete }: Reach): boolean =>
-    complete && calls.length > 0 && calls.every(({ ref, callee }) => isRemote(callee) && targetsLoopback(program, ref, callee));
-  return retried.length > 0 && retried.every(staysOnMachine) ? { loopback: true } : {};
+    complete && calls.every(({ ref, callee }) => isRemote(callee) && targetsLoopback(program, ref, callee));
+  return retried.some(({ calls }) => calls.length > 0) && retried.every(staysOnMachine) ? { loopback: true } : {};
 }
