@@ -1,7 +1,10 @@
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
+import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
+import { placesOf } from '../support/places-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { lostLines, storedRelease } from './stored-release.ts';
@@ -50,4 +53,31 @@ it("keeps a risk's service and earlier signers when the file is written again", 
     code: 0,
   });
   expect(lostLines(before, answersText(root))).toEqual([]);
+});
+
+it('keeps the rule, message id, range and fingerprint of each finding', async () => {
+  const outline = ({ findings }: CheckReport) =>
+    findings.map(({ rule, messageId, location, fingerprint }) => ({ rule, messageId, location, fingerprint }));
+  expect(outline(await checkJson(copyOfService(), '--no-baseline'))).toEqual(expect.arrayContaining(outline(releasedCheck)));
+});
+
+it('fails no default run for the suppression or baseline entry of a finding that is now low, a hotspot or gone', async () => {
+  const root = storedRelease('0.11.0', 'desk').copyOfService();
+  const { findings, hotspots } = await checkJson(root, '--no-baseline', '--show', 'hotspots');
+  expect((readJson('desk-findings.json') as CheckReport).findings).toHaveLength(8);
+  expect(findings.map(({ severity }) => severity)).toEqual(['low', 'low']);
+  expect(hotspots.map(({ location }) => location.start.line)).toContain(10);
+  for (const command of ['check', 'review']) expect(await fallacies(root, command)).toMatchObject({ code: 0 });
+});
+
+it('imports the answers that its page saved', async () => {
+  const root = copyOfService();
+  const saved = path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.11.0/answers.json');
+  const { code, stdout, stderr } = await fallacies(root, 'answer', '--import', saved);
+  expect(code, stdout + stderr).toBe(0);
+  const today = await reviewSinceRelease(root);
+  const pairs = placesOf(today).filter(({ kind, at }) => kind === 'separate-writes' && at.path.includes('wallet'));
+  expect(pairs.map(({ state }) => state)).toEqual(['settled', 'risk']);
+  expect(today.guidelines[2].rating.why).toBe('Payments have no keys');
+  expect(JSON.stringify(today.conclusion.meeting)).toContain('Add the keys first');
 });

@@ -64,9 +64,9 @@ export function edit(root: string, file: string, from: string, to: string): void
 /** What identifies the findings, hotspots and recorded risks of a report. A repeated mail was high up to 0.11.0. */
 export function identities({ findings, hotspots = [], reviewerRisks = [] }: CheckReport): Set<object> {
   return new Set([
-    ...findings.map(({ rule, location, fingerprint, severity, suppression, message }) => {
+    ...findings.map(({ rule, messageId, location, fingerprint, severity, suppression, message }) => {
       const isRepeatedMail = ['require-idempotency-key', 'no-cron-on-every-replica'].includes(rule) && message.includes('sendMail');
-      return { rule, location, fingerprint, suppression, ...(!isRepeatedMail && { severity }) };
+      return { rule, messageId, location, fingerprint, suppression, ...(!isRepeatedMail && { severity }) };
     }),
     ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
     ...reviewerRisks.map(({ id, fingerprint, places }) => ({ id, fingerprint, places })),
