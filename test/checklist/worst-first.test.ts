@@ -98,3 +98,8 @@ it('adds the file to a route that has no path of its own', async () => {
   const review = await reviewOf(shop(route('', `${CHARGE}\nawait prisma.receipt.create({ data: { id: made.id } });`)));
   expect(pairsOf(review)[0]).toContain('`POST / (main.js)`');
 });
+
+it("names a worker's anonymous handler by its file", async () => {
+  const worker = `import { Worker } from 'bullmq';\nnew Worker('pay', async (req) => { ${CHARGE} await prisma.receipt.create({ data: made }); });`;
+  expect(pairsOf(await reviewOf(shop(worker)))[0]).toMatch(/^`main\.js` calls/);
+});

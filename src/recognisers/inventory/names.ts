@@ -42,7 +42,7 @@ export function functionShown(unit: FileUnit, fn: FunctionFacts, entry: Entry | 
   // `{ submit: procedure.mutation(async () => …) }`
   const [key] = usesOfValue(unit, receiver?.result).flatMap((use) => (use.as === 'property' ? use.key : []));
   const near = assigned ?? key ?? nearestFunctionName(unit, fn.id) ?? (receiver && calleeText(unit, receiver));
-  return near === undefined || isModuleItself(near) ? unit.path.split('/').slice(-2).join('/') : asCode(near);
+  return near === undefined || isModuleItself(near) || asCode(near) === '…' ? unit.path.split('/').slice(-2).join('/') : asCode(near);
 }
 
 const isModuleItself = (name: string | undefined): boolean => name === 'default' || name === 'exports';
