@@ -1,6 +1,6 @@
 import type { Cure, VariantProof } from '../rules/shared/advice/cures.ts';
 
-/** The text of docs/cures.md. */
+/** The text of docs/reference/cures.md. */
 export function curesPage(cures: Readonly<Record<string, Cure>>): string {
   const all = Object.values(cures);
   return `# Cures
@@ -8,7 +8,7 @@ export function curesPage(cures: Readonly<Record<string, Cure>>): string {
 <!-- Generated from rules/shared/advice/cures.ts by \`npm run generate\`. -->
 
 A cure is a local edit, or says what must hold. This page lists every text, with the condition under which it works. The [rule pages](rules.md) have examples and
-alternatives, and [timeout advice](advice.md) has its own page.
+alternatives, and [timeout advice](../../rules/require-timeout/libraries.md) has its own page.
 
 In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL, Redis or MongoDB, with a stand-in for other services.
 A cure uses a store's own syntax only if it has run on that store. DynamoDB, D1, Upstash, and the conditional writes of Kubernetes, etcd, ZooKeeper

@@ -21,7 +21,7 @@ const HAZARDS: readonly Hazard[] = [
   { title: 'Other hazards', items: /\d/ },
 ];
 
-/** The text of docs/rules.md. */
+/** The text of docs/reference/rules.md. */
 export function ruleIndex(rules: readonly Rule[]): string {
   const hazardOf = (rule: Rule): Hazard | undefined => HAZARDS.find(({ items }) => items.test(rule.items[0]));
   return [
@@ -46,7 +46,7 @@ function section({ title, headline = [] }: Hazard, rules: readonly Rule[]): stri
     .toSorted((a, b) => rank(a) - rank(b))
     .map(
       ({ id, description, preset, severity, items }) =>
-        `| [${id}](../rules/${id}/index.md) | ${description} | ${preset} | ${severity} | ${items.join(', ')} |`,
+        `| [${id}](../../rules/${id}/index.md) | ${description} | ${preset} | ${severity} | ${items.join(', ')} |`,
     );
   return [`## ${title}`, '', '| Rule | Description | Preset | Severity | Items |', '|---|---|---|---|---|', ...rows, ''];
 }

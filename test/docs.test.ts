@@ -1,7 +1,8 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { deadLinks, relativeLinks } from './support/markdown.ts';
+import { RELEASED_LINKS } from './support/released-links.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 
@@ -14,14 +15,27 @@ function pagesIn(folder: string) {
 const labFolders = readdirSync(path.join(root, 'lab'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && entry.name !== '.packages')
   .map(({ name }) => `lab/${name}`);
-const pages = ['docs', 'rules', 'src', 'checklist', 'bench', ...labFolders].flatMap(pagesIn);
+const pages = ['docs', 'rules', 'src', 'checklist', 'bench', 'fixtures/demo', ...labFolders].flatMap(pagesIn);
 
 it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/README.md', ...pages])('%s has no dead link', (page) => {
   expect(deadLinks(path.join(root, page))).toEqual([]);
 });
 
-it('the README links to the index of the manual, and the index to every page', () => {
-  expect(relativeLinks(path.join(root, 'README.md'))).toContain('docs/README.md');
+const isPointer = (page: string) => /^Moved to .+\n$/.test(readFileSync(path.join(root, page), 'utf8'));
+const written = pagesIn('docs').filter((page) => !isPointer(page));
+const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page));
+
+it('the README links to the ten pages and the index, and the index to every page', () => {
+  expect(manual).toHaveLength(10);
+  expect(relativeLinks(path.join(root, 'README.md'))).toEqual(expect.arrayContaining(['docs/README.md', ...manual]));
   const indexed = ['README.md', ...relativeLinks(path.join(root, 'docs/README.md'))].map((link) => `docs/${link}`);
-  expect(indexed).toEqual(expect.arrayContaining(pagesIn('docs')));
+  expect(indexed).toEqual(expect.arrayContaining(written));
+});
+
+it.each(manual)('%s opens with an example', (page) => {
+  expect(readFileSync(path.join(root, page), 'utf8')).toMatch(/^# .+\n\n(?:.+\n\n)?```/);
+});
+
+it('keeps every path and anchor that a release printed', () => {
+  expect(deadLinks(path.join(root, 'README.md'), RELEASED_LINKS)).toEqual([]);
 });

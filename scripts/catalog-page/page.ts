@@ -5,7 +5,7 @@ import { notes, provenIn, tally } from './evidence.ts';
 import { behaviourOf, statementsOf } from './statements.ts';
 import { CATEGORIES, COVERAGE, KINDS, MEANINGS } from './words.ts';
 
-/** `docs/catalog.md`: libraries × what they do when the network fails, each cell with its evidence. */
+/** `docs/reference/catalog.md`: libraries × what they do when the network fails, each cell with its evidence. */
 export function catalogPage(catalog: readonly LibraryFacts[]): string {
   const sorted = [...catalog].sort((a, b) => compare(a.title.toLowerCase(), b.title.toLowerCase()) || compare(a.id, b.id));
   const shown = sorted.filter((library) => statementsOf(library).length > 0);

@@ -16,7 +16,7 @@ export const contextOption = (): Option =>
 export const failOnOption = (): Option =>
   new Option('--fail-on <severity>', 'exit with 1 on a finding of this severity or higher').choices(THRESHOLDS);
 
-/** Accepted for compatibility. The analysis uses one thread: see docs/performance.md. */
+/** Accepted for compatibility. The analysis uses one thread: see docs/troubleshooting.md. */
 export const workersOption = (): Option => new Option('--workers <n>').argParser(parseWorkers).hideHelp();
 
 export const outputOption = (): Option => new Option('-o, --output <file>', 'write to a file instead of standard output');

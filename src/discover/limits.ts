@@ -1,4 +1,4 @@
-/** The limits past which a file is refused. docs/limits.md states them. */
+/** The limits past which a file is refused. docs/reference/sources.md states them. */
 import { readFileSync, statSync } from 'node:fs';
 import { SETTINGS_SIZE } from '../base/settings-size.ts';
 

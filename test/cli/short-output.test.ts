@@ -73,7 +73,7 @@ describe('a run without findings', () => {
     /^Why was nothing reported\? See (.+)$/m.exec((await fallacies(project(files), 'check')).stdout)?.[1];
 
   it.each([{ ...tooling, 'a.ts': EMPTY }, tooling])('points to the page on silence if most files were skipped', async (files) => {
-    expect(await pageIn(files)).toBe(installedFile('docs/why-nothing-was-reported.md'));
+    expect(await pageIn(files)).toBe(installedFile('docs/troubleshooting.md'));
   });
 
   it.each([

@@ -7,6 +7,7 @@ import { commitAll } from '../support/git-repository.ts';
 import { npm } from '../support/installed-cli.ts';
 import { layOut } from '../support/lay-out.ts';
 import { deadLinks, tokensOf } from '../support/markdown.ts';
+import { RELEASED_LINKS } from '../support/released-links.ts';
 import { scratch } from '../support/scratch.ts';
 
 type Manifest = Record<'dependencies' | 'devDependencies', Record<string, string>>;
@@ -102,40 +103,45 @@ describe('the package, installed alone from a git URL', () => {
   it('has no dead link in the pages that npm packed', () => {
     const installed = path.join(user, 'node_modules/fallacies');
     const pages = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
-    expect(pages).toEqual(expect.arrayContaining(['README.md', path.join('docs', 'catalog.md')]));
+    expect(pages).toEqual(expect.arrayContaining(['README.md', path.join('docs', 'reference', 'catalog.md')]));
     expect(pages.flatMap((page) => deadLinks(path.join(installed, page)).map((link) => `${page}: ${link}`))).toEqual([]);
+    expect(deadLinks(path.join(installed, 'README.md'), RELEASED_LINKS)).toEqual([]);
   });
 
-  it.each(['README.md', 'docs/getting-started.md'])('runs the commands of %s as written', (page) => {
-    const cwd = scratch({
-      'package.json': '{}',
-      'src/a.ts': '\n'.repeat(11) + CALL,
-      'services/billing/load.ts': CALL,
-      'services/billing/legacy/load.ts': CALL,
-    });
-    commitAll(cwd);
-    symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
-    const commands = tokensOf(path.join(root, page))
-      .flatMap((token) => (token.type === 'code' || token.type === 'codespan' ? token.text.split('\n') : []))
-      .filter((line) => line.startsWith('npx --no-install fallacies '));
-    expect(commands.length).toBeGreaterThan(4);
-    for (const command of commands) {
-      const { status, stdout, stderr } = spawnSync(command, {
-        cwd,
-        shell: true,
-        encoding: 'utf8',
-        env: { ...process.env, npm_config_yes: 'false' },
+  it.each(['README.md', 'docs/getting-started.md', 'docs/fix.md', 'docs/ci.md', 'docs/troubleshooting.md', 'docs/measurements.md'])(
+    'runs the commands of %s as written',
+    (page) => {
+      const cwd = scratch({
+        'package.json': '{}',
+        'src/a.ts': '\n'.repeat(11) + CALL,
+        'src/orders.ts': CALL,
+        'services/billing/load.ts': CALL,
+        'services/billing/legacy/load.ts': CALL,
       });
-      if (/^npx --no-install fallacies answer *(?:#|$)/.test(command)) {
-        expect(stderr).toContain('the prompts need a terminal');
-        continue;
+      commitAll(cwd);
+      symlinkSync(path.join(user, 'node_modules'), path.join(cwd, 'node_modules'));
+      const commands = tokensOf(path.join(root, page))
+        .flatMap((token) => (token.type === 'code' || token.type === 'codespan' ? token.text.split('\n') : []))
+        .filter((line) => line.startsWith('npx --no-install fallacies '));
+      expect(commands.length).toBeGreaterThan(/README|getting-started/.test(page) ? 4 : 0);
+      for (const command of commands) {
+        const { status, stdout, stderr } = spawnSync(command, {
+          cwd,
+          shell: true,
+          encoding: 'utf8',
+          env: { ...process.env, npm_config_yes: 'false' },
+        });
+        if (/^npx --no-install fallacies answer *(?:#|$)/.test(command)) {
+          expect(stderr).toContain('the prompts need a terminal');
+          continue;
+        }
+        const hasFindings = /^npx --no-install fallacies (?:check|\.)/.test(command) && stdout.includes('high  require-timeout');
+        expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
+        const output = / -o (\S+)/.exec(command)?.[1];
+        expect(output === undefined ? stdout + stderr : readFileSync(path.join(cwd, output), 'utf8'), command).not.toBe('');
       }
-      const hasFindings = /^npx --no-install fallacies (?:check|\.)/.test(command) && stdout.includes('high  require-timeout');
-      expect(status, `${command}\n${stderr}`).toBe(hasFindings ? 1 : 0);
-      const output = / -o (\S+)/.exec(command)?.[1];
-      expect(output === undefined ? stdout + stderr : readFileSync(path.join(cwd, output), 'utf8'), command).not.toBe('');
-    }
-  });
+    },
+  );
 
   it("reports through the manual's oxlint config", () => {
     saveExample('.oxlintrc.json', 'docs/eslint.md');

@@ -64,6 +64,9 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
     return run(`node "${tools}/file-tickets.mjs" && node "${tools}/file-tickets.mjs"`);
   });
 
+  const outputOf = (flag: string) => outputs[blocks.findIndex(({ text }) => text.includes(flag))];
+  expect(readFileSync(path.join(cwd, 'all.html'), 'utf8')).toMatch(/orders[^]+payments/);
+
   const filed = readFileSync(path.join(cwd, 'issues.log'), 'utf8').trim().split('\n');
   expect(filed.map((line) => JSON.parse(line) as unknown)).toEqual([
     [
@@ -73,8 +76,8 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
       expect.stringMatching(/^--body=It repeats\.\n\nFix: Store a request id\.\n\n[^]*- payments\/src\/credit\.ts:11/),
     ],
   ]);
-  expect(outputs.at(-2)).toMatch(/R1: .*Credit is added twice[^]+--fixed/);
-  expect(outputs.at(-1)).toMatch(/1 closed [^]+\[fixed\] .*Credit is added twice/);
+  expect(outputOf('--show risks')).toMatch(/R1: .*Credit is added twice[^]+--fixed/);
+  expect(outputOf('--since last-review.json')).toMatch(/1 closed [^]+\[fixed\] .*Credit is added twice/);
   const { reviewerRisks = [], closedRisks = [], decisions } = review();
   expect(reviewerRisks.map(({ id }) => id)).toContain('left-as-draft');
   expect(Object.fromEntries(closedRisks.map(({ id, outcome }) => [id, outcome.status]))).toEqual({

@@ -24,7 +24,7 @@ function rulesReporting(worker: string): Promise<readonly string[]> {
 }
 
 it.each(['schema.sql', 'worker.ts', 'main.ts'])('shows %s in the manual', (file) => {
-  expect(readFileSync(new URL('../../docs/job-tables.md', import.meta.url), 'utf8')).toContain(`\n${read(file)}\`\`\``);
+  expect(readFileSync(new URL('../../rules/require-fencing/job-tables.md', import.meta.url), 'utf8')).toContain(`\n${read(file)}\`\`\``);
 });
 
 it('has no finding and no hotspot in the worker of the manual', async () => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { catalogPage } from '../../scripts/catalog-page/page.ts';
 import { catalog, listTerms, type LibraryFacts } from '../../src/catalog/index.ts';
 
-const docs = path.resolve(import.meta.dirname, '../../docs');
+const docs = path.resolve(import.meta.dirname, '../../docs/reference');
 const page = catalogPage(catalog);
 
 function tokens(markdown: string): readonly Token[] {

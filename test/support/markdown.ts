@@ -16,9 +16,9 @@ export function relativeLinks(file: string) {
 }
 
 /** The links to a file or an anchor that does not exist. */
-export function deadLinks(file: string) {
+export function deadLinks(file: string, links = relativeLinks(file)) {
   const ownAnchors = anchorsOf(file);
-  return relativeLinks(file).filter((link) => {
+  return links.filter((link) => {
     const [name = '', anchor] = link.split('#');
     const target = path.resolve(path.dirname(file), name);
     return !existsSync(target) || (anchor !== undefined && !(name === '' ? ownAnchors : anchorsOf(target)).includes(anchor));

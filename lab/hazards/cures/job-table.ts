@@ -1,4 +1,4 @@
-/** The worker of docs/job-tables.md, beside copies that each lack one safeguard. */
+/** The worker of rules/require-fencing/job-tables.md, beside copies that each lack one safeguard. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { EXAMPLES } from '../examples.ts';

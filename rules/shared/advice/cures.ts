@@ -1,11 +1,11 @@
-/** The advice of rules and risks, from which docs/cures.md is generated. The options of each library are in the catalog. */
+/** The advice of rules and risks, from which docs/reference/cures.md is generated. The options of each library are in the catalog. */
 
 export interface Cure {
   /** A local edit, or what must hold and on what condition. It has no placeholder. */
   readonly fix: string;
   /** The same cure for one store or situation. `{name}` is filled in from the finding. */
   readonly variants?: Readonly<Record<string, string>>;
-  /** Background for docs/cures.md. No finding prints it, so a condition that prevents harm belongs in the text. */
+  /** Background for docs/reference/cures.md. No finding prints it, so a condition that prevents harm belongs in the text. */
   readonly condition: string;
   /** What would otherwise happen to work. Such a cure needs a proof under an overlap and a crash. */
   readonly prevents?: 'lost' | 'repeated' | 'reordered';

@@ -269,7 +269,7 @@ function render(
     source,
     openHotspots: openHotspots.toSorted(compareForMeeting),
     onlyFile,
-    silencePage: installedFile('docs/why-nothing-was-reported.md'),
+    silencePage: installedFile('docs/troubleshooting.md'),
   });
 }
 

@@ -1,0 +1,23 @@
+/** What a release names in its output, rule metadata, schemas or `explain --full`, or tells users to copy. Remove none. */
+export const RELEASED_LINKS = [
+  'docs/advice.md',
+  'docs/advice.md#behind-pgbouncer',
+  'docs/advice.md#long-polls',
+  'docs/advice.md#retries',
+  'docs/answers.md',
+  'docs/catalog.md',
+  'docs/design-review/SKILL.md',
+  'docs/design-review/recording.md',
+  'docs/design-review/update.md',
+  'docs/eslint.md',
+  'docs/fix.md',
+  'docs/glossary.md#severity',
+  'docs/hotspots.md',
+  'docs/job-tables.md',
+  'docs/measurements.md#are-its-findings-true',
+  'docs/measurements.md#discovery-and-coordination',
+  'docs/review-reference.md',
+  'docs/review.md',
+  'docs/risks.md',
+  'docs/why-nothing-was-reported.md',
+];
