@@ -30,7 +30,7 @@ function head(all: readonly LibraryFacts[], shown: readonly LibraryFacts[]): str
 # What libraries do when the network fails
 
 How long does a call wait when nobody sets a timeout? What does the timeout bound, is a failed call made again, and is a
-write then made twice? This page answers that for ${shown.length} entries (a library, or a range of its versions); ${all.length} are recognised in
+write then made twice? This page answers that for ${shown.length} entries (a library, or a range of its versions); in all, ${all.length} are recognised in
 code. It is made of the data that \`fallacies\` judges with; \`fallacies explain <library>\` prints one entry in full.
 
 | Column | Says |
