@@ -5,7 +5,7 @@ export { entryWarnings } from './answers/entry-warnings.ts';
 export { groupHotspots, openHotspotsOf, type HotspotGroup } from './answers/hotspot-groups.ts';
 export { fingerprintsOf, pendingHotspots } from './answers/hotspots.ts';
 /** @internal */
-export { guidelineOfAddedRisk, itemOfPlace, withGuideline } from './answers/item-of-place.ts';
+export { guidelineOfAddedRisk, itemOfPlace } from './answers/item-of-place.ts';
 export { newlyClosedRisks, listRisks, type RiskListing } from './answers/listed-risks.ts';
 export { placesToDismiss } from './answers/triage-places.ts';
 export { buildReview } from './build-review.ts';

@@ -14,6 +14,7 @@ export function withPage(review: Review, listed: string | undefined): Review {
   const page: Review = {
     ...review,
     ...(reviewerRisks && { reviewerRisks }),
+    ...(review.closedRisks && { closedRisks: review.closedRisks.map((risk) => withGuideline(risk, review)) }),
     pageProblems: problemsOf(review),
     pageNotes: notesOf(review),
     progress: progressOf(review),

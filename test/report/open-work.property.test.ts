@@ -11,7 +11,7 @@ import { violations } from '../support/schemas.ts';
 
 const PROBLEMS = 3;
 const [LAST_DAY, LATER] = ['2090-01-31', '2090-02-01'];
-const OUTCOMES = {
+const OUTCOMES: Partial<Record<string, object>> = {
   fixed: { fixed: true, why: 'Done' },
   reopened: { fixed: true },
   accepted: { accept: 'Rare', expires: LATER },

@@ -1,5 +1,4 @@
 /** The parts of the page that the meeting fills in. `browser/form` brings them to life. */
-import { withGuideline } from '../../../../../checklist/index.ts';
 import type {
   ClosedRisk,
   GuidelineReview,
@@ -61,7 +60,7 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
       risk.origin === 'risk'
         ? controls({ kind: 'risk', id: risk.id, text: risk.what, raisedAt: raisedAt(risk, review) }, RISK_ENDS)
         : NO_CONTROLS,
-    closure: (risk) => (sources && risk.outcome.duplicateOf === undefined ? closureControls(withGuideline(risk, review), fields) : ''),
+    closure: (risk) => (sources && risk.outcome.duplicateOf === undefined ? closureControls(risk, fields) : ''),
     rating: ({ number }) => {
       const { buttons, inputs } = controls({ kind: 'rating', id: `G${number}`, text: `Rating of guideline ${number}` }, RATINGS);
       return h('div', { class: 'side-form' }, buttons, inputs);
