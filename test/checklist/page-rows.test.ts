@@ -23,7 +23,7 @@ router.post('/', async (req, res) => { ${writes('req.body.id')} res.end(); });`,
     };
     const [[mounted], [atRoot]] = [await placesUnder("'/payments'"), await placesUnder("'/'")];
     expect(mounted?.text).toMatch(/^`POST \/payments` writes/);
-    expect(atRoot?.text).toMatch(/^`POST \/` writes/);
+    expect(atRoot?.text).toMatch(/^`POST \/ \(src\/router\.ts\)` writes/);
     expect(mounted?.id).toBe(atRoot?.id);
   });
 
