@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /** An environment in which git is found and reads nobody's configuration. */
@@ -22,12 +22,18 @@ export function write(root: string, file: string, content: string | Buffer, mode
 /** Runs git, and throws when it fails. */
 export function git(cwd: string, ...args: readonly string[]): string {
   const identity = ['-c', 'user.name=test', '-c', 'user.email=test@example.org'];
-  return execFileSync('git', [...identity, ...args], { cwd, env: GIT_ENV, encoding: 'utf8', stdio: 'pipe' });
+  // Each commit and merge would start a second process for maintenance.
+  return execFileSync('git', [...identity, '-c', 'maintenance.auto=false', ...args], {
+    cwd,
+    env: GIT_ENV,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  });
 }
 
 /** Commits everything in a directory, which becomes a repository on `main` if it is none. Returns the directory. */
 export function commitAll(root: string): string {
-  git(root, 'init', '-b', 'main');
+  if (!existsSync(path.join(root, '.git/HEAD'))) git(root, 'init', '-b', 'main');
   git(root, 'add', '-A');
   git(root, 'commit', '-m', 'change');
   return root;
