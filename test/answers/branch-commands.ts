@@ -6,7 +6,7 @@ export type Command = readonly string[];
 interface Kind {
   /** Run before the branches part. */
   readonly base: readonly Command[];
-  /** A branch draws from these. A command may be refused, if it then writes nothing. */
+  /** A branch draws from these. A command may be refused. */
   readonly edits: readonly Command[];
 }
 

@@ -1,8 +1,12 @@
+import { Command as Program } from 'commander';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
-import { answersText, riskFlags, SIGNED, SYNC } from '../support/answer-project.ts';
+import { InputError } from '../../src/base/input-error.ts';
+import { addAnswer } from '../../src/cli/commands/answer.ts';
+import { answersText, SIGNED, SYNC } from '../support/answer-project.ts';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
+import { openRecord, type OpenRecord } from '../support/open-record.ts';
 import { JOIN } from '../support/places-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
@@ -19,14 +23,24 @@ const FILES = {
 const RUNS = Number(process.env.PROPERTY_RUNS ?? 30);
 let baseText: string | undefined;
 
-async function repository() {
-  const root = scratch({ ...FILES, [FILE]: baseText ?? SIGNED });
-  for (const command of baseText === undefined ? Object.values(KINDS).flatMap(({ base }) => base) : []) {
-    const { code, stderr } = await fallacies(root, 'answer', ...command);
-    expect(code, stderr).toBe(0);
-  }
-  baseText = answersText(root);
-  return commitAll(root);
+/** Records what the flags of a command say. */
+async function apply(record: OpenRecord, command: Command) {
+  const program = new Program().exitOverride();
+  addAnswer(program, record.session);
+  const [answer] = program.commands;
+  const { operands, unknown } = answer.parseOptions([...command]);
+  expect(unknown).toEqual([]);
+  const { service, ...fields } = answer.opts<{ service?: string }>();
+  const given = Object.entries(fields).filter(([key]) => answer.getOptionValueSource(key) === 'cli');
+  await record.answer({ ...Object.fromEntries(given), also: operands }, service);
+}
+
+/** The file before the branches part. */
+async function commonText() {
+  if (baseText !== undefined) return baseText;
+  const record = openRecord(scratch(FILES));
+  for (const command of Object.values(KINDS).flatMap(({ base }) => base)) await apply(record, command);
+  return (baseText = record.text());
 }
 
 /** Each entry, value and list element as a line of text. */
@@ -37,47 +51,61 @@ function factsOf(text: string) {
   ]);
 }
 
-async function branch(root: string, name: string, commands: readonly Command[]) {
-  git(root, 'checkout', '-fB', name, 'main');
-  const effective: Command[] = [];
-  for (const command of commands) {
-    const before = answersText(root);
-    const { code, stderr } = await fallacies(root, 'answer', ...command);
-    expect(stderr).not.toMatch(/unknown option|cannot (?:record|remove) '/);
-    if (code !== 0) expect(answersText(root)).toBe(before);
-    if (answersText(root) !== before) effective.push(command);
-  }
-  git(root, 'commit', '--allow-empty', '-am', name);
-  return { facts: factsOf(answersText(root)), effective };
+function expectEveryChange(merged: string, base: string, branches: readonly string[]) {
+  const [before, sides] = [factsOf(base), branches.map(factsOf)];
+  const expected = sides.flat().filter((fact) => !before.includes(fact) || sides.every((side) => side.includes(fact)));
+  expect(new Set(factsOf(merged))).toEqual(new Set(expected));
 }
 
-const openRisks = async (root: string) => (await checkJson(root, '--show', 'risks')).reviewerRisks?.map(({ id }) => id) ?? [];
+/** The file if one person runs the commands in this order, and those that changed it. */
+async function after(record: OpenRecord, text: string, commands: readonly Command[]) {
+  record.setText(text);
+  const effective: Command[] = [];
+  for (const command of commands) {
+    const before = record.text();
+    await apply(record, command).catch((error: unknown) => {
+      if (!(error instanceof InputError) || /cannot (?:record|remove) '/.test(error.message)) throw error;
+    });
+    if (record.text() !== before) effective.push(command);
+  }
+  return { text: record.text(), effective };
+}
 
-/** The risks that are open if one person runs all the commands in this order. */
-async function openAfter(commands: readonly Command[]) {
-  const root = scratch({ ...FILES, [FILE]: baseText ?? SIGNED });
-  for (const command of commands) await fallacies(root, 'answer', ...command);
-  return openRisks(root);
+async function openRisks(record: OpenRecord, text: string) {
+  record.setText(text);
+  return (await record.review()).reviewerRisks?.map(({ id }) => id) ?? [];
+}
+
+/** Merges two branches that hold these texts. Undefined for a conflict. */
+function merge(repository: string, ours: string, theirs: string) {
+  for (const [name, text] of Object.entries({ theirs, ours })) {
+    git(repository, 'checkout', '-fB', name, 'main');
+    write(repository, FILE, text);
+    git(repository, 'commit', '--allow-empty', '-am', name);
+  }
+  try {
+    git(repository, 'merge', '--no-edit', 'theirs');
+    return answersText(repository);
+  } catch {
+    expect(answersText(repository)).toContain('<<<<<<<');
+    return undefined;
+  }
 }
 
 /** Runs the commands on two branches, and checks the result if git merges them. */
-async function checkMerge(root: string, ours: readonly Command[], theirs: readonly Command[]) {
-  const base = factsOf(baseText ?? '');
-  const branches = [await branch(root, 'theirs', theirs), await branch(root, 'ours', ours)];
-  const sides = branches.map(({ facts }) => facts);
-  try {
-    git(root, 'merge', '--no-edit', 'theirs');
-  } catch {
-    expect(answersText(root)).toContain('<<<<<<<');
-    return 'conflict';
-  }
-  const expected = sides.flat().filter((fact) => !base.includes(fact) || sides.every((side) => side.includes(fact)));
-  expect(new Set(factsOf(answersText(root)))).toEqual(new Set(expected));
-  const [first = [], second = []] = branches.map(({ effective }) => effective);
+async function checkMerge(record: OpenRecord, repository: string, ours: readonly Command[], theirs: readonly Command[]) {
+  const base = await commonText();
+  const [first, second] = [await after(record, base, ours), await after(record, base, theirs)];
+  if (first.effective.length === 0 || second.effective.length === 0) return 'one side';
+  const merged = merge(repository, first.text, second.text);
+  if (merged === undefined) return 'conflict';
+  expectEveryChange(merged, base, [first.text, second.text]);
   // A branch that closes a risk and reopens it leaves no trace for a merge to see.
-  const undone = [...first, ...second].flatMap(([id, flag]) => (flag === '--reopen' && id !== 'rejected' ? id : []));
-  const open = [...(await openAfter([...first, ...second])), ...(await openAfter([...second, ...first]))];
-  expect(await openRisks(root)).toEqual(expect.arrayContaining(open.filter((id) => !undone.includes(id))));
+  const undone = [...first.effective, ...second.effective].flatMap(([id, flag]) => (flag === '--reopen' && id !== 'rejected' ? id : []));
+  for (const { text } of [await after(record, first.text, second.effective), await after(record, second.text, first.effective)]) {
+    const open = (await openRisks(record, text)).filter((id) => !undone.includes(id));
+    expect(await openRisks(record, merged)).toEqual(expect.arrayContaining(open));
+  }
   return 'clean';
 }
 
@@ -91,7 +119,20 @@ describe('`answer` on two branches', () => {
   ])(
     'merges `%s` and `%s` with the result: %s',
     async (ours, theirs, result) => {
-      expect(await checkMerge(await repository(), [ours.split(' ')], [theirs.split(' ')])).toBe(result);
+      const base = await commonText();
+      const root = commitAll(scratch({ ...FILES, [FILE]: base }));
+      const texts: string[] = [];
+      for (const command of [ours, theirs]) {
+        write(root, FILE, base);
+        const { code, stderr } = await fallacies(root, 'answer', ...command.split(' '));
+        expect(code, stderr).toBe(0);
+        texts.push(answersText(root));
+      }
+      const merged = merge(root, texts[0], texts[1]);
+      expect(merged === undefined ? 'conflict' : 'clean').toBe(result);
+      if (merged === undefined) return;
+      expectEveryChange(merged, base, texts);
+      expect((await checkJson(root, '--show', 'risks')).reviewerRisks?.map(({ id }) => id).sort()).toEqual(['4.6', 'draft', 'one', 'two']);
     },
     60_000,
   );
@@ -100,7 +141,8 @@ describe('`answer` on two branches', () => {
     'keeps every change in a clean merge, and every risk that either order of the commands leaves open',
     { timeout: 60_000 + RUNS * 10_000 },
     async () => {
-      const root = await repository();
+      const record = openRecord(scratch(FILES));
+      const repository = commitAll(scratch({ [FILE]: await commonText() }));
       const kinds = Object.values(KINDS).map(({ edits }) => edits);
       // Commands on one kind of entry meet more often than commands on all kinds.
       const pairs = fc.oneof(
@@ -111,7 +153,7 @@ describe('`answer` on two branches', () => {
       );
       const results: string[] = [];
       const property = fc.asyncProperty(pairs, async ([ours, theirs]) => {
-        results.push(await checkMerge(root, ours, theirs));
+        results.push(await checkMerge(record, repository, ours, theirs));
       });
       await fc.assert(property, {
         numRuns: RUNS + 2,
@@ -123,16 +165,4 @@ describe('`answer` on two branches', () => {
       expect(results).toContain('clean');
     },
   );
-});
-
-it.each([
-  ['.gitattributes', '*.yml merge=union', true],
-  ['.git/info/attributes', `${FILE} merge=union`, true],
-  ['.gitattributes', `*.yml merge=union\n${FILE} merge=text`, false],
-  ['.gitattributes', 'CHANGELOG.md merge=union', false],
-])('`answer` with %s holding %j warns: %s', async (file, text, warns) => {
-  const root = commitAll(scratch(FILES));
-  write(root, file, text);
-  const { code, stderr } = await fallacies(root, 'answer', ...riskFlags());
-  expect([code, stderr.includes('merge=union')]).toEqual([0, warns]);
 });

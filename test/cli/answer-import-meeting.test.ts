@@ -2,11 +2,12 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { listedOn } from '../../checklist/index.ts';
+import { listedOn, type Review } from '../../checklist/index.ts';
 import { readListed } from '../../checklist/page/listed.ts';
 import { importTimes, seenTokens } from '../../src/api/seen-tokens.ts';
 import { answersText } from '../support/answer-project.ts';
 import { commitAll } from '../support/git-repository.ts';
+import { openRecord } from '../support/open-record.ts';
 import { editJoin, JOIN, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { PLAIN_CALLS } from '../support/two-services.ts';
@@ -17,8 +18,11 @@ const project = () => placesProject({ 'src/join.js': JOIN + PLAIN_CALLS });
 let minute = 0;
 
 /** A file from today's page. */
-async function saved(root: string, answers: Record<string, object>, by = 'Ann') {
-  const review = await reviewOf(root);
+async function saved(root: string, answers: Record<string, object>, by?: string) {
+  return savedFrom(await reviewOf(root), root, answers, by);
+}
+
+function savedFrom(review: Review, root: string, answers: Record<string, object>, by = 'Ann') {
   const seen = seenTokens(review, root);
   const isNew = (id: string) => id === ADDED && !review.reviewerRisks?.some((risk) => risk.id === id);
   const entries = Object.entries(answers).map(([id, said]) => ({
@@ -204,29 +208,35 @@ it('deletes a risk only for the chair who raised it, if nobody else has touched 
   const chair = fc.constantFrom('Ann', 'Bo');
   const touches = fc.array(fc.tuple(chair, fc.constantFrom('owner', 'title', 'command')), { maxLength: 2 });
   const root = project();
+  const answers = openRecord(root);
+  const importTwice = async (said: Record<string, object>, by?: string) => {
+    const file = savedFrom(await answers.review(), root, said, by);
+    expect((await answers.importPage(file)).conflicts).toEqual([]);
+    const once = answers.text();
+    expect([(await answers.importPage(file)).conflicts, answers.text()]).toEqual([[], once]);
+  };
   const empty = answersText(root);
-  const [{ id: place }] = placesOf(await reviewOf(root));
+  const [{ id: place }] = placesOf(await answers.review());
   const property = fc.asyncProperty(fc.boolean(), touches, chair, fc.constantFrom(...ENDINGS), async (isAdded, steps, last, ending) => {
     const isAtPlace = ending === 'fine' || ending === 'clear';
-    writeFileSync(path.join(root, 'design-review.yml'), empty);
-    await record(root, {
+    answers.setText(empty);
+    await importTwice({
       [isAdded && !isAtPlace ? ADDED : place]: { title: 'Lost', severity: 'critical', owner: 'ops', due: '2999-01-01' },
     });
-    const id = (await reviewOf(root)).reviewerRisks[0].id;
+    const id = (await answers.review()).reviewerRisks[0].id;
     for (const [index, [by, key]] of steps.entries()) {
-      if (key === 'command') await fallacies(root, 'answer', id, '--owner', `team ${index}`, '--by', by);
-      else await record(root, { [id]: { [key]: `Text ${index}` } }, by);
+      if (key === 'command') await answers.answer({ id, owner: `team ${index}`, by });
+      else await importTwice({ [id]: { [key]: `Text ${index}` } }, by);
     }
-    const { what, owner, due, by } = { ...(await reviewOf(root)).reviewerRisks[0] };
+    const { what, owner, due, by } = { ...(await answers.review()).reviewerRisks[0] };
     expect(by).toBe(steps.findLast(([, key]) => key === 'title')?.[0] ?? 'Ann');
     const takesBack = isAtPlace || ending === 'withdraw';
     const outcome = { outcome: ending, why: 'Agreed', ...(ending === 'accepted' && { expires: '2999-01-01' }) };
-    await record(
-      root,
+    await importTwice(
       { [isAtPlace ? place : id]: ending === 'fine' ? { dismissed: 'Safe' } : takesBack ? { remove: true } : outcome },
       last,
     );
-    const { reviewerRisks = [], closedRisks = [] } = await reviewOf(root);
+    const { reviewerRisks = [], closedRisks = [] } = await answers.review();
     const isAlone = last === 'Ann' && steps.every(([who]) => who === 'Ann') && steps.at(-1)?.[1] !== 'command';
     const closed = { id, what, owner, due, by, severity: 'critical', outcome: { by: last, status: takesBack ? 'rejected' : ending } };
     expect([reviewerRisks, closedRisks]).toMatchObject([[], takesBack && isAlone ? [] : [closed]]);

@@ -2,18 +2,19 @@ import { renameSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { seenTokens } from '../../src/api/seen-tokens.ts';
-import { analyse } from '../../src/engine/analyse.ts';
 import { answersText, SIGNED } from '../support/answer-project.ts';
+import { openRecord } from '../support/open-record.ts';
 import { editJoin, placesOf, placesProject, reviewOf, statesOf } from '../support/places-project.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
-import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
 
 const RUNS = Number(process.env.PROPERTY_RUNS ?? 40);
 
 /** A number stands for the place at that position of the page. */
-async function saved(root: string, entries: { id: string | number }[]) {
-  const review = await reviewOf(root);
+async function saved(root: string, entries: { id: string | number }[], page?: Review) {
+  const review = page ?? (await reviewOf(root));
   const seen = seenTokens(review, root);
   const named = entries.map((entry) => ({ ...entry, id: placesOf(review)[Number(entry.id)]?.id ?? String(entry.id) }));
   return { page: { repository: review.repository.name }, by: 'Ada', entries: named.map((entry) => ({ ...entry, seen: seen(entry.id) })) };
@@ -33,26 +34,33 @@ it('loses no answer, replaces none, and changes nothing the second time', { time
     fc.record({ dismissed: text }),
     fc.record({ title: text, severity: fc.constantFrom('high', 'low'), owner: text }),
   );
+  const root = placesProject();
+  const original = openRecord(root);
+  const edited = new Map(
+    Object.entries(EDITS).map(([name, edit]) => {
+      const copy = placesProject();
+      edit(copy);
+      return [name, openRecord(copy)];
+    }),
+  );
   const property = fc.asyncProperty(
     fc.tuple(answer, answer, answer),
     fc.constantFrom(...Object.keys(EDITS)),
     fc.boolean(),
     async (answers, edit, isContested) => {
-      const root = placesProject();
+      original.setText(SIGNED);
       const others = [
         { id: 'G4', rating: 'met' },
         { id: 'no-timeout', owner: 'Cy', due: '2999-01-01' },
         { id: 'meeting', verdict: 'approved' },
       ];
-      const file = await saved(root, [...answers.map((one, id) => ({ ...one, id })), ...others]);
-      if (isContested) await fallacies(root, 'answer', file.entries[1].id, '--dismiss', 'Theirs', '--by', 'Bo');
-      EDITS[edit](root);
-      const { code, stdout, stderr } = await answerBatch(root, file);
-      expect(code, stderr).toBe(0);
-      expect(stdout.includes('fine "Theirs", by Bo')).toBe(isContested);
-      expect(stdout.includes('answer is kept')).toBe(edit === 'changed' || edit === 'gone');
+      const file = await saved(root, [...answers.map((one, id) => ({ ...one, id })), ...others], await original.review());
+      if (isContested) await original.answer({ id: file.entries[1].id, dismiss: 'Theirs', by: 'Bo' });
+      const record = edited.get(edit);
+      record.setText(original.text());
+      expect((await record.importPage(file)).conflicts).toHaveLength(isContested ? 1 : 0);
 
-      const review = await reviewOf(root);
+      const review = await record.review();
       const expected = answers.with(1, isContested ? { dismissed: 'Theirs' } : answers[1]);
       const said = review.hotspotAnswers.map(({ why, risk }) => why ?? review.reviewerRisks.find(({ id }) => id === risk).what);
       expect(said.sort()).toEqual(
@@ -64,18 +72,30 @@ it('loses no answer, replaces none, and changes nothing the second time', { time
       );
       expect(review).toMatchObject({ progress: { rated: 1 }, conclusion: { meeting: { by: 'Ada' } }, triage: [{ owner: 'Cy' }] });
 
-      const written = answersText(root);
-      const later = await runCli(['answer', '--stdin'], {
-        cwd: root,
-        analyse,
-        env: { SOURCE_DATE_EPOCH: '4000000000' },
-        stdin: JSON.stringify(file),
-      });
-      expect(later.stdout).toContain(`${isContested ? 5 : 6} answers were already recorded`);
-      expect(answersText(root)).toBe(written);
+      const written = record.text();
+      expect((await record.importPage(file, '2096-10-02')).unchanged).toHaveLength(isContested ? 5 : 6);
+      expect(record.text()).toBe(written);
     },
   );
   await fc.assert(property, { numRuns: RUNS, endOnFailure: true });
+});
+
+it.each(Object.keys(EDITS))('says which answers are contested, kept or already recorded, after the edit: %s', async (edit) => {
+  const root = placesProject();
+  const file = await saved(
+    root,
+    [0, 1, 2].map((id) => ({ id, dismissed: 'Safe' })),
+  );
+  await fallacies(root, 'answer', file.entries[1].id, '--dismiss', 'Theirs', '--by', 'Bo');
+  EDITS[edit](root);
+  const { code, stdout, stderr } = await answerBatch(root, file);
+  expect(code, stderr).toBe(0);
+  expect(stdout).toContain('fine "Theirs", by Bo');
+  expect(stdout.includes('answer is kept')).toBe(edit === 'changed' || edit === 'gone');
+  expect((await answerBatch(root, file)).stdout).toContain('2 answers were already recorded');
+  const downloads = scratch({ 'ada.json': JSON.stringify(file) });
+  const again = await fallacies(root, 'answer', '--import', path.join(downloads, 'ada.json'), '--json');
+  expect([again.code, JSON.parse(again.stdout)]).toMatchObject([1, { conflicts: [{ id: file.entries[1].id.slice(0, 8) }] }]);
 });
 
 it('replaces a newer answer only when told to, and keeps what the page has no box for', async () => {

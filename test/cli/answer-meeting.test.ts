@@ -6,6 +6,7 @@ import { parseValidAnswers } from '../../src/answers/index.ts';
 import { reviewOf } from '../answers/shop.ts';
 import { answerProject, answersText, SIGNED, SYNC } from '../support/answer-project.ts';
 import { fetching, write } from '../support/git-repository.ts';
+import { openRecord } from '../support/open-record.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 
@@ -151,6 +152,7 @@ describe('numbers', () => {
 
   it('keeps every label and reuses none through any commands, with missing and repeated numbers', { timeout: 60_000 }, async () => {
     const root = answerProject();
+    const answers = openRecord(root);
     const severity = fc.constantFrom('critical', 'high', 'low');
     const stored = fc.array(fc.record({ severity, number: fc.constantFrom(undefined, undefined, 1, 3) }), { minLength: 2, maxLength: 5 });
     const changes = fc.constantFrom<object>(
@@ -169,7 +171,7 @@ describe('numbers', () => {
       for (const [step, [index, change]] of commands.entries()) {
         const expected = new Map(numbers());
         const [id] = [...expected][index] ?? [];
-        await record(root, id ? { id, ...change } : risk(`N${step}`));
+        await answers.answer(id ? { id, ...change } : risk(`N${step}`));
         if (id === undefined) expected.set(`n${step}`, ++highest);
         else if ('remove' in change) expected.delete(id);
         expect(numbers()).toEqual(expected);

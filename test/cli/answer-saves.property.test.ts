@@ -1,14 +1,11 @@
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { seenTokens } from '../../src/api/seen-tokens.ts';
-import { answersText } from '../support/answer-project.ts';
+import { answersText, SIGNED } from '../support/answer-project.ts';
+import { openRecord } from '../support/open-record.ts';
 import { placesOf } from '../support/places-project.ts';
-import { fallacies } from '../support/real-cli.ts';
-import { scratch } from '../support/scratch.ts';
-import { PLAIN_CALLS, serviceReview, SERVICES, twoServices } from '../support/two-services.ts';
+import { PLAIN_CALLS, SERVICES, twoServices } from '../support/two-services.ts';
 
 const RUNS = Number(process.env.PROPERTY_RUNS ?? 25);
 const SEED = Number(process.env.PROPERTY_SEED ?? 116);
@@ -85,13 +82,16 @@ it("records or reports each chair's last answer, for its own service alone", { t
     });
     return fc.tuple(fc.constant(all), order);
   });
+  const root = twoServices(PLAIN_CALLS);
+  const record = openRecord(root);
+  const pages = {} as Record<string, { review: Review; seen: (id: string) => string }>;
+  for (const service of SERVICES) {
+    const review = await record.review(service);
+    pages[service] = { review, seen: seenTokens(review, root) };
+  }
   const property = fc.asyncProperty(scenario, async ([steps, order]) => {
-    const [root, downloads] = [twoServices(PLAIN_CALLS), scratch()];
-    const pages = {} as Record<string, { review: Review; seen: (id: string) => string }>;
-    for (const service of SERVICES) {
-      const review = await serviceReview(root, service);
-      pages[service] = { review, seen: seenTokens(review, root) };
-    }
+    record.setText(SIGNED);
+    const files: object[] = [];
     const idOf = (service: string, field: Field) => idsOn(pages[service].review)[field] ?? field;
     const browsers = new Map<string, { chair: string; service: string; input: Map<Field, number>; last: number }>();
     for (const [index, { chair, service, changes }] of steps.entries()) {
@@ -103,24 +103,20 @@ it("records or reports each chair's last answer, for its own service alone", { t
         return { id, ...entryOf(field, `${service} ${number}`, number), seen: page.seen(field === 'added' ? field : id) };
       });
       const saved = new Date(Date.UTC(2027, 0, 1, 9, index)).toISOString();
-      const file = { page: { repository: page.review.repository.name, service }, by: chair, saved, entries };
-      writeFileSync(path.join(downloads, `${index}.json`), JSON.stringify(file));
+      files.push({ page: { repository: page.review.repository.name, service }, by: chair, saved, entries });
     }
 
     const conflicts = new Map<number, string[]>();
     for (const index of order) {
-      const { code, stdout, stderr } = await fallacies(root, 'answer', '--import', path.join(downloads, `${index}.json`), '--json');
-      expect(code, stderr).not.toBe(2);
-      const ids = (JSON.parse(stdout) as { conflicts: { id: string }[] }).conflicts.map(({ id }) => id);
-      expect(code).toBe(ids.length > 0 ? 1 : 0);
+      const ids = (await record.importPage(files[index])).conflicts.map(({ id }) => id);
       conflicts.set(index, ids);
       const once = answersText(root);
-      await fallacies(root, 'answer', '--import', path.join(downloads, `${index}.json`));
+      await record.importPage(files[index]);
       expect(answersText(root)).toBe(once);
     }
 
     for (const service of SERVICES) {
-      const review = await serviceReview(root, service);
+      const review = await record.review(service);
       const recorded = recordedIn(review, pages[service].review);
       const own = [...browsers.values()].filter((browser) => browser.service === service);
       for (const field of FIELDS) {
@@ -140,7 +136,7 @@ it("records or reports each chair's last answer, for its own service alone", { t
       const isRisk = recorded.place !== undefined && recorded.place !== `${service} 1`;
       expect((review.reviewerRisks ?? []).filter(({ id }) => !id.startsWith('added-'))).toHaveLength(isRisk ? 1 : 0);
     }
-    const { guidelines, conclusion, triage = [] } = await serviceReview(root);
+    const { guidelines, conclusion, triage = [] } = await record.review();
     const ofProblems = triage.filter(({ target }) => target?.kind !== 'finding');
     expect([guidelines[3].rating, conclusion?.meeting, ofProblems]).toEqual([undefined, undefined, []]);
   });

@@ -17,11 +17,11 @@ beforeEach(skipWithoutBrowser);
 
 /** A field is found by the start of its key. */
 async function meeting(chair = 'Ann') {
-  const held = await pageMeeting(browser, chair, PLAIN_CALLS);
+  const held = await pageMeeting(browser, chair, { moreCode: PLAIN_CALLS });
   const { page, run, save, open, status, review } = held;
   const field = (key: string) => page.locator(`[data-field^="${key}"]`).first();
   const send = async () => {
-    const { code, stdout, stderr } = run(await save());
+    const { code, stdout, stderr } = await run(await save());
     expect(code, stdout + stderr).toBe(0);
   };
   return {
@@ -56,7 +56,7 @@ it('dismisses a problem for one service without a name, then corrects and reopen
   await input('assignment plaintext', 'owner').fill('ops');
   await choose('dismiss dismiss:plaintext', 'Dismiss', 'The mesh encrpyts');
   expect((await record()).triage).toMatchObject([{ by: 'checkout team', target: { count: 2 } }]);
-  expect(review('billing').pageProblems.map(({ id }) => id)).toContain('plaintext');
+  expect((await review('billing')).pageProblems.map(({ id }) => id)).toContain('plaintext');
   await edit('dismissal', 'The mesh encrypts');
   await record();
   expect(await page.locator('#dismissals').innerText()).toContain('The mesh encrypts');
@@ -130,7 +130,7 @@ it('lets a second chair fix, accept, dismiss and lower the risks of one service'
   const { page, addRisk, choose, field, input, record, review, send, status } = await meeting();
   for (const title of ['One', 'Two', 'Three', 'Four']) await addRisk(title);
   const [fixed, accepted, dismissed, lowered] = (await record()).reviewerRisks.map(({ id }) => `risk ${id}`);
-  expect(review('billing').reviewerRisks).toBeUndefined();
+  expect((await review('billing')).reviewerRisks).toBeUndefined();
   await page.getByLabel('Chair').fill('Bo');
   await choose(fixed, 'Fixed');
   await choose(accepted, 'Accepted', 'Rare');
@@ -158,9 +158,9 @@ it('reopens a fixed risk with a new owner, and takes back the reopening of an ac
   const { page, run, open, choose, input, send, record, review } = await meeting();
   const raise = (id: string, ...outcome: string[]) =>
     run(['answer', id, '--risk', id, '--severity', 'high', '--reason', 'Seen', '--item', '4.6', ...outcome]);
-  raise('sold-twice', '--fixed');
-  raise('late-mail', '--accept', 'Rare', '--expires', '2099-01-31');
-  run(['answer', '--service', 'orders', '--meeting', 'approved']);
+  await raise('sold-twice', '--fixed');
+  await raise('late-mail', '--accept', 'Rare', '--expires', '2099-01-31');
+  await run(['answer', '--service', 'orders', '--meeting', 'approved']);
   await open();
   const [fixed, accepted] = ['closure closure:sold-twice', 'closure closure:late-mail'];
   await choose(fixed, 'Reopen');
@@ -169,7 +169,7 @@ it('reopens a fixed risk with a new owner, and takes back the reopening of an ac
   expect(await page.locator('#actions [data-kind=risk][data-severity=high]:visible').count()).toBe(2);
   expect(await page.locator('#tally-4').innerText()).toContain('2 risks');
   await send();
-  expect(review().closedRisks).toBeUndefined();
+  expect((await review()).closedRisks).toBeUndefined();
   await choose(accepted, 'Reopen');
   expect(await record()).toMatchObject({
     reviewerRisks: [{ id: 'sold-twice', owner: 'seats' }],
@@ -180,9 +180,9 @@ it('reopens a fixed risk with a new owner, and takes back the reopening of an ac
 
 it('shows the earlier reason of a reopened place, and prints an earlier outcome without its boxes', async () => {
   const { page, root, run, open } = await meeting();
-  run(['answer', '--service', 'orders', '--meeting', 'approved']);
+  await run(['answer', '--service', 'orders', '--meeting', 'approved']);
   editFile(root, 'design-review.yml', /(?<= )on: [\d-]{10}/.exec(answersText(root))[0], 'on: 2020-01-01');
-  run(['answer', 'orders/src/main.js:6', '--dismiss', 'A nightly sweep', '--by', 'Ann']);
+  await run(['answer', 'orders/src/main.js:6', '--dismiss', 'A nightly sweep', '--by', 'Ann']);
   editFile(root, 'services/orders/src/main.js', '\n});', '\n  console.log(1);\n});');
   await open();
   const place = await page.locator('.place', { hasText: 'Reopened:' }).innerText();

@@ -15,19 +15,19 @@ beforeAll(async () => {
 });
 beforeEach(skipWithoutBrowser);
 
-const meeting = (chair?: string) => pageMeeting(browser, chair);
+const meeting = () => pageMeeting(browser);
 
 it('approves one service and no other, with a command and a file that any shell passes on whole', async () => {
-  const { root, home, run, box, review, save } = await meeting('Zoë');
+  const { root, home, run, box, review, save } = await pageMeeting(browser, 'Zoë', { built: true });
   for (const met of await box('Met').all()) await met.check();
   await box('Approved').check();
   const command = await save();
   expect(command.join(' ')).toMatch(/^answer --import ~[\w/.-]+$/);
   expect(readFileSync(command[2].replace('~', home), 'latin1')).toMatch(/^[\n -~]+$/);
-  expect(run(command).code).toBe(0);
+  expect((await run(command)).code).toBe(0);
   expect(answersText(root)).toContain('by: Zoë');
-  expect([review().progress.finished, review('billing').progress]).toMatchObject([true, { finished: false, rated: 0 }]);
-  expect(run(['review', '--service', 'billing', '--format', 'md']).stdout).not.toMatch(/Review finished|☑ Approved/);
+  expect([(await review()).progress.finished, (await review('billing')).progress]).toMatchObject([true, { finished: false, rated: 0 }]);
+  expect((await run(['review', '--service', 'billing', '--format', 'md'])).stdout).not.toMatch(/Review finished|☑ Approved/);
 });
 
 it.each(['in order', 'in reverse'])('keeps the corrections and withdrawals of the later file, imported %s', async (order) => {
@@ -59,9 +59,10 @@ it.each(['in order', 'in reverse'])('keeps the corrections and withdrawals of th
   await open();
   const second = await save();
 
-  const codes = (order === 'in order' ? [first, second, first] : [second, first]).map((command) => run(command).code);
+  const codes: (number | null)[] = [];
+  for (const command of order === 'in order' ? [first, second, first] : [second, first]) codes.push((await run(command)).code);
   expect(codes).toEqual(order === 'in order' ? [0, 0, 1] : [0, 1]);
-  const { conclusion, progress, reviewerRisks, guidelines, triage } = review();
+  const { conclusion, progress, reviewerRisks, guidelines, triage } = await review();
   expect([conclusion.meeting.verdict, progress.places]).toEqual(['changes required', { open: 1, settled: 0, risk: 1 }]);
   expect(reviewerRisks).toMatchObject([{ what: 'Half done', number: 1 }]);
   expect([guidelines[0].rating.rating, guidelines[0].rating.why, triage]).toEqual(['partly', undefined, undefined]);
@@ -74,26 +75,26 @@ it('withdraws a recorded answer whose box is cleared on a later page', async () 
   await box('Fine').first().check();
   await page.keyboard.type('A sweep repairs it');
   const first = await save();
-  run(first);
+  await run(first);
   await open();
   await page.getByRole('checkbox', { checked: true }).click();
   await page.reload();
-  expect([run(await save()).code, run(first).code]).toEqual([0, 1]);
-  expect(review().progress.places.settled).toBe(0);
+  expect([(await run(await save())).code, (await run(first)).code]).toEqual([0, 1]);
+  expect((await review()).progress.places.settled).toBe(0);
   await open();
   expect(await status()).toBe('');
 });
 
 it('lets a later meeting sign the same outcome again', async () => {
   const { run, open, box, review, save, status } = await meeting();
-  run(['answer', '--service', 'orders', '--meeting', 'approved', '--by', 'Bo']);
+  await run(['answer', '--service', 'orders', '--meeting', 'approved', '--by', 'Bo']);
   await open();
   expect(await box('Approved').isChecked()).toBe(true);
   await open(YEAR_2033);
   expect(await box('Approved').isChecked()).toBe(false);
   await box('Approved').check();
-  run(await save(), YEAR_2033);
-  expect(review().conclusion.meeting).toMatchObject({ by: 'Ann', on: '2033-05-18', since: { problems: [], places: [] } });
+  await run(await save(), YEAR_2033);
+  expect((await review()).conclusion.meeting).toMatchObject({ by: 'Ann', on: '2033-05-18', since: { problems: [], places: [] } });
   await open(YEAR_2033);
   expect([await box('Approved').isChecked(), await status()]).toEqual([true, '']);
 });

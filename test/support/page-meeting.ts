@@ -3,19 +3,27 @@ import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { onTestFinished } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
+import { analyse } from '../../src/engine/analyse.ts';
 import { runDist } from './dist-cli.ts';
+import { SHARING_ENV } from './real-cli.ts';
+import { runCli } from './run-cli.ts';
 import { scratch } from './scratch.ts';
 import { twoServices } from './two-services.ts';
 
-/** A meeting on the service `orders`. */
-export async function pageMeeting(browser: Browser, chair = 'Ann', moreCode = '') {
+/** A meeting on the service `orders`. Its commands run in this process, unless `built` is set. */
+export async function pageMeeting(browser: Browser, chair = 'Ann', { moreCode = '', built = false } = {}) {
   const [root, home] = [twoServices(moreCode), scratch()];
   const context = await browser.newContext({ offline: true });
   onTestFinished(() => context.close());
   const page = await context.newPage();
-  const run = (argv: readonly string[], env = {}) => runDist(argv, { cwd: root, env: { HOME: home, USERPROFILE: home, ...env } });
+  // The commands need the date that the browser has.
+  const inProcess = { ...SHARING_ENV, SOURCE_DATE_EPOCH: String(Math.floor(Date.now() / 1000)) };
+  const run = async (argv: readonly string[], given = {}) => {
+    const env = { HOME: home, USERPROFILE: home, ...given };
+    return built ? runDist(argv, { cwd: root, env }) : runCli(argv, { cwd: root, analyse, env: { ...inProcess, ...env } });
+  };
   const open = async (env = {}) => {
-    run(['review', '--service', 'orders', '-o', path.join(home, 'page.html')], env);
+    await run(['review', '--service', 'orders', '-o', path.join(home, 'page.html')], env);
     await page.goto(pathToFileURL(path.join(home, 'page.html')).href);
     await page.evaluate("for (const fold of document.querySelectorAll('details')) fold.open = true");
   };
@@ -29,7 +37,7 @@ export async function pageMeeting(browser: Browser, chair = 'Ann', moreCode = ''
     open,
     box: (name: string) => page.getByRole('checkbox', { name, exact: true }),
     status: () => page.locator('#save').getByRole('status').innerText(),
-    review: (service = 'orders') => JSON.parse(run(['review', '--service', service, '--json']).stdout) as Review,
+    review: async (service = 'orders') => JSON.parse((await run(['review', '--service', service, '--json'])).stdout) as Review,
     /** Gives the arguments of the command that the page shows. */
     save: async () => {
       const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save answers' }).click()]);
