@@ -53,7 +53,7 @@ export async function measureGrowth(
   formats: readonly string[] = ['json'],
 ): Promise<void> {
   for (const shape of shapes) {
-    const suitable = commands.filter((command) => command === 'review' || !DATABASE_SHAPES.includes(shape));
+    const suitable = commands.filter((command) => (command === 'review' ? shape.rule === undefined : !DATABASE_SHAPES.includes(shape)));
     for (const command of shape === CONFIRM_DRAFTS ? ['answer'] : suitable) {
       for (const format of command === 'check' ? formats : ['json']) await compareSizes(shape, command, format);
     }
@@ -65,7 +65,7 @@ async function compareSizes(shape: Shape, command: string, format: string): Prom
   const small = await measureShape(shape, shape.size, command, format);
   const large = await measureShape(shape, largeSize, command, format);
   console.log(`${shape.id}, ${command}, ${format}: sizes ${shape.size} and ${largeSize}`);
-  const usualLimit = shape.factor ?? (STRICT_SHAPES.includes(shape.id) ? FACTOR : LIMIT);
+  const usualLimit = shape.limit ?? shape.factor ?? (STRICT_SHAPES.includes(shape.id) ? FACTOR : LIMIT);
   const limit = shape.singleFinding !== undefined && command === 'check' ? SINGLE_FINDING_LIMIT : usualLimit;
   for (const [figure, unit] of FIGURES) {
     const ratio = large[figure] / small[figure];
@@ -84,7 +84,8 @@ async function measureShape(shape: Shape, size: number, command: string, format:
     const title = `${command} of ${shape.id} at ${size}`;
     if (shape === CONFIRM_DRAFTS) return await measureConfirmation(check('check', title, service, scratch), size, service, scratch);
     const run = command === 'review' ? review(title, service, scratch) : check('check', title, service, scratch);
-    const rules = shape.singleFinding === undefined || command === 'review' ? [] : ['--rule', shape.singleFinding];
+    const rule = shape.rule ?? shape.singleFinding;
+    const rules = rule === undefined || command === 'review' ? [] : ['--rule', rule];
     const args = [...run.args, ...rules, '--strict-input', '--format', format, '--output', output];
     const measurement = await measure({ ...run, args }, service, scratch);
     const report = readFileSync(output, 'utf8');
@@ -101,7 +102,7 @@ function writeService(directory: string, files: Record<string, string>): void {
   const manifest = {
     name: 'service',
     private: true,
-    dependencies: { axios: '1.7.0', bullmq: '5.12.0', express: '4.19.0', knex: '3.1.0', pg: '8.13.0' },
+    dependencies: { axios: '1.7.0', bullmq: '5.12.0', express: '4.19.0', knex: '3.1.0', 'p-retry': '6.2.0', pg: '8.13.0' },
   };
   writeFileSync(path.join(directory, 'package.json'), JSON.stringify(manifest));
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, 'src', name), text);

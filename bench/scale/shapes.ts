@@ -1,6 +1,7 @@
 import { BRANCH_SHAPES } from './branches.ts';
 import { callerPaths } from './caller-paths.ts';
 import { DATABASE_SHAPES } from './database-shapes.ts';
+import { REPEATED_SEARCH_SHAPES } from './repeated-searches.ts';
 import { SHARED_FUNCTION_SHAPES } from './shared-functions.ts';
 
 /** A generated service that by default has `size` axios calls, none of which has a timeout. */
@@ -16,6 +17,10 @@ export interface Shape {
   findings?: number;
   /** The ratio of the two sizes, if it is not the usual one. The cost may grow by no more. */
   factor?: number;
+  /** How many times the cost may grow, if that is less than the factor. */
+  limit?: number;
+  /** Only `check` runs, with this rule alone. */
+  rule?: string;
 }
 
 const IMPORT = "import axios from 'axios';\n";
@@ -63,4 +68,5 @@ export const SHAPES: readonly Shape[] = [
   ...BRANCH_SHAPES,
   ...SHARED_FUNCTION_SHAPES,
   ...DATABASE_SHAPES,
+  ...REPEATED_SEARCH_SHAPES,
 ];

@@ -5,7 +5,7 @@ const DATABASE = "import knex from 'knex';\nconst db = knex({ client: 'pg', conn
 const REQUESTS = 12;
 const ROUTES_PER_CLAUSE = 8;
 
-function lines(count: number, make: (index: number) => string): string {
+export function lines(count: number, make: (index: number) => string): string {
   return Array.from({ length: count }, (_, index) => make(index)).join('\n');
 }
 

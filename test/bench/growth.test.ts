@@ -4,10 +4,12 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeFiles } from '../../bench/rewrites/write-files.ts';
 import { DATABASE_SHAPES } from '../../bench/scale/database-shapes.ts';
+import { recursiveClients } from '../../bench/scale/repeated-searches.ts';
 import { SHAPES, type Shape } from '../../bench/scale/shapes.ts';
 import { UNUSED_SHAPES } from '../../bench/scale/unused-shapes.ts';
 import { analyse } from '../../src/engine/analyse.ts';
 import { provenanceOf } from '../../src/engine/provenance.ts';
+import { scratch } from '../support/scratch.ts';
 
 const MANIFEST = JSON.stringify({ name: 'service', private: true, dependencies: { axios: '1.7.0', express: '4.19.0' } });
 const shapes = [...SHAPES, ...UNUSED_SHAPES].filter(({ id }) => ['awaits', 'imports', 'unreached'].includes(id));
@@ -37,4 +39,13 @@ async function stepsAt(shape: Shape, size: number): Promise<number> {
 
 it.each([...shapes, ...DATABASE_SHAPES])('takes steps in proportion to the size of $id', async (shape) => {
   expect((await stepsAt(shape, 200)) / (await stepsAt(shape, 20))).toBeLessThan(11);
+});
+
+it('judges in full six clients that each retry by calling themselves in eight places', async () => {
+  const { findings, warnings } = await analyse({
+    root: scratch({ 'package.json': MANIFEST, ...recursiveClients(6, 8) }),
+    contexts: ['server'],
+  });
+  expect(warnings).toEqual([]);
+  expect(findings.filter(({ rule }) => rule === 'require-jitter')).toHaveLength(48);
 });
