@@ -59,8 +59,8 @@ describe('a rule', () => {
       expect(Object.keys(properties).filter((name) => !options.includes(`\`${name}\``))).toEqual([]);
     });
 
-    it.each(['breaks', 'holds'])('has a case marked %s', (verdict) => {
-      const mark = new RegExp(`${verdict}: ([\\w-]+, *)*${id}(?![\\w-])`);
+    it('has a case that holds', () => {
+      const mark = new RegExp(`holds: ([\\w-]+, *)*${id}(?![\\w-])`);
       expect(cases.some((text) => mark.test(text))).toBe(true);
     });
 

@@ -6,6 +6,7 @@ import { analyse, buildReview, nodeAt, openWorkspace } from '../../src/api/index
 import type { Analysis } from '../../src/engine/result.ts';
 import { fetching } from '../support/git-repository.ts';
 import { readRepositories } from '../support/repositories.ts';
+import { sample } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CALL = 'export const get = (url: string) => fetch(url);\n';
@@ -27,19 +28,21 @@ function onDisk(files: Record<string, string>, root = scratch(files)): Project {
   return project;
 }
 
-it.each(readRepositories(path.resolve(import.meta.dirname, '../../fixtures/repositories')))(
-  'a project of $name has the findings of its files',
-  async (repository) => {
-    const files = Object.fromEntries(repository.files);
-    const { findings } = await analyse({ root: scratch(files), preset: 'all' });
-    expect(findings).not.toEqual([]);
-    for (const project of [onDisk(files), inMemory(files)]) {
-      const analysis = await analyse({ project, preset: 'all' });
-      expect([analysis.findings, analysis.warnings]).toEqual([findings, []]);
-      expect(findings.filter(({ location }) => nodeAt(project, location) === undefined)).toEqual([]);
-    }
-  },
+// TypeScript and JavaScript, in one package and in several.
+const repositories = sample(readRepositories(path.resolve(import.meta.dirname, '../../fixtures/repositories')), ({ files }) =>
+  [...files.keys()].flatMap((name) => /\.[jt]s$|\/package\.json$/.exec(name) ?? []),
 );
+
+it.each(repositories)('a project of $name has the findings of its files', async (repository) => {
+  const files = Object.fromEntries(repository.files);
+  const { findings } = await analyse({ root: scratch(files), preset: 'all' });
+  expect(findings).not.toEqual([]);
+  for (const project of [onDisk(files), inMemory(files)]) {
+    const analysis = await analyse({ project, preset: 'all' });
+    expect([analysis.findings, analysis.warnings]).toEqual([findings, []]);
+    expect(findings.filter(({ location }) => nodeAt(project, location) === undefined)).toEqual([]);
+  }
+});
 
 describe.each([
   ['on disk', onDisk],

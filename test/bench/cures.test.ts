@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { cells, judgeCure } from '../../bench/cures/cells.ts';
 import { analyse } from '../../src/engine/analyse.ts';
+import { sample } from '../support/sample.ts';
 
 /** For each cure, the stores in which it is right but reported, or wrong but not reported. `npm run cures` prints them. */
 const FALLS_SHORT: Readonly<Record<string, readonly string[]>> = {
@@ -40,7 +41,9 @@ describe('the matrix of cures', () => {
     expect(codeOf(true).filter((code) => wrong.has(code))).toEqual([]);
   });
 
-  it.each(cells)('$id falls short only if it is listed', async (cell) => {
+  const chosen = sample(cells, ({ cure, store }) => [cure.id, `${store.id} ${cure.rule} ${String(cure.isRight)}`]);
+
+  it.each(chosen)('$id falls short only if it is listed', async (cell) => {
     const { outcome, fallsShort } = await judgeCure(analyse, cell);
     const advice = fallsShort ? `its outcome is "${outcome}"` : 'it passes now, so remove it from FALLS_SHORT';
     expect(fallsShort, `${cell.id}: ${advice}`).toBe(listed.includes(cell.id));

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { compareHosts, type Hosts } from '../../bench/agreement/compare-hosts.ts';
 import { readCases } from '../support/cases.ts';
 import { layOutCase } from '../support/lay-out.ts';
+import { sample } from '../support/sample.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const { analyse, default: plugin } = (await import(path.join(root, 'dist/index.js'))) as {
@@ -30,7 +31,12 @@ describe('the command line and ESLint agree', () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'), true)).toEqual([]);
   });
 
-  it.each(readCases(path.join(root, 'fixtures/rules')))('on $name', async (fixture) => {
+  // Each verdict of each rule, within one file and across files.
+  const fixtures = sample(readCases(path.join(root, 'fixtures/rules')), ({ name, marks }) =>
+    marks.map(({ rule, verdict }) => `${rule} ${verdict} ${path.extname(name) === '' ? 'folder' : 'file'}`),
+  );
+
+  it.each(fixtures)('on $name', async (fixture) => {
     const directory = layOutCase(fixture);
     const found = await unexplained(directory);
     rmSync(directory, { recursive: true });

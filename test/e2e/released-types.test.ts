@@ -6,15 +6,20 @@ import { declarationErrors, typeBreaks } from '../support/type-breaks.ts';
 const FOLDER = path.resolve(import.meta.dirname, '../../fixtures/compatibility/declarations');
 const declarationsOf = (release: string, name = 'index'): string => readFileSync(path.join(FOLDER, release, `${name}.d.ts`), 'utf8');
 
-describe.each(readdirSync(FOLDER))('a program that was written against the types of %s', (release) => {
-  it('compiles with the library', () => {
-    expect(typeBreaks(declarationsOf(release))).toEqual({});
-    expect(declarationErrors()).toBe('');
-  });
+describe.each([
+  ['index', 'fallacies'],
+  ['eslint', 'fallacies/eslint'],
+])('a program that was written against %s.d.ts', (name, entryPoint) => {
+  const releaseByText = new Map(readdirSync(FOLDER).map((release) => [declarationsOf(release, name), release]));
 
-  it('compiles with the plugin', () => {
-    expect(typeBreaks(declarationsOf(release, 'eslint'), 'fallacies/eslint')).toEqual({});
+  it.each([...releaseByText.values()])('of %s compiles', (release) => {
+    expect(typeBreaks(declarationsOf(release, name), entryPoint)).toEqual({});
   });
+});
+
+it('the built declarations have no error', () => {
+  typeBreaks(declarationsOf('0.8.0'));
+  expect(declarationErrors()).toBe('');
 });
 
 /** What breaks if the release had declared the second text of each pair in place of the first. */

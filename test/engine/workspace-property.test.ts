@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { analyse, InputError, openWorkspace, type Analysis } from '../../src/index.ts';
 import { layOut } from '../support/lay-out.ts';
 import { apply, changes, START } from '../support/repository-changes.ts';
+import { sample } from '../support/sample.ts';
 
 const numRuns = Number(process.env.PROPERTY_RUNS ?? 25);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
@@ -70,7 +71,9 @@ it.each(readdirSync(REPOSITORIES))('each file of %s, judged alone after a change
   const options = { root: path.join(REPOSITORIES, name), preset: 'all', hotspots: true } as const;
   const full = await analyse(options);
   const workspace = openWorkspace(options);
-  for (const { path: file } of full.files.filter(({ judged }) => judged)) {
+  const judgedFiles = full.files.filter(({ judged }) => judged).map((file) => file.path);
+  const rulesIn = (file: string) => full.findings.filter(({ location }) => location.path === file).map(({ rule }) => rule);
+  for (const file of sample(judgedFiles, (one) => rulesIn(one)[0] ?? 'clean')) {
     workspace.update(file, '');
     workspace.judge([file]);
     workspace.update(file, undefined);

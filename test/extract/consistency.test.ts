@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { extract, type Block, type FileFacts, type Node, type Value } from '../../src/extract/index.ts';
+import { sample } from '../support/sample.ts';
 
 const root = path.resolve(import.meta.dirname, '../../src');
 const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
@@ -60,7 +61,7 @@ function faults(facts: FileFacts, length: number): string[] {
 }
 
 describe('facts of real files', () => {
-  it.each(files)('%s has valid ids and spans', (name) => {
+  it.each(sample(files.toSorted(), (name) => path.dirname(name)))('%s has valid ids and spans', (name) => {
     const text = readFileSync(path.join(root, name), 'utf8');
     expect(faults(extract({ text, language: 'ts' }), text.length)).toEqual([]);
   });

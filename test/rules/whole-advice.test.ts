@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { readCases } from '../support/cases.ts';
+import { sample } from '../support/sample.ts';
 import { adviceIn } from '../support/whole-advice.ts';
 
 // fixtures.test.ts keeps this list complete.
@@ -10,7 +11,8 @@ const fixtures = readCases(path.resolve(import.meta.dirname, '../../fixtures/rul
 
 it('the fixtures of the rules print no fix without its notes, in any output', { timeout: 900_000 }, async () => {
   const found = [];
-  for (const { name, files } of fixtures) found.push(...(await adviceIn(files)).map((advice) => ({ name, ...advice })));
+  for (const { name, files } of sample(fixtures, ({ rule, name }) => `${rule} ${path.extname(name) === '' ? 'folder' : 'file'}`))
+    found.push(...(await adviceIn(files)).map((advice) => ({ name, ...advice })));
   expect(found.filter(({ isWhole }) => !isWhole)).toEqual([]);
   // Only the table of items and the brief review print no fix.
   expect(new Set(found.map(({ output }) => output)).size).toBe(11);

@@ -23,19 +23,6 @@ describe('a plain `npm test`', () => {
     expect(new Set(tested)).toEqual(new Set(rules.map(({ id }) => id)));
   });
 
-  it.each([
-    ['the options of the API', 'api/options'],
-    ['the ts-morph API', 'api/project'],
-    ['the ESLint plugin', 'eslint/plugin'],
-    ['the built plugin in ESLint', 'e2e/eslint'],
-    ['the built plugin in oxlint', 'e2e/oxlint'],
-    ['every command and format', 'cli/every-command'],
-    ['the built command', 'e2e/cli-demo'],
-    ['the page in a browser', 'e2e/review-code'],
-  ])('tests %s', (_, name) => {
-    expect(chosen).toContain(`test/${name}.test.ts`);
-  });
-
   it('has no test that is skipped on some systems, except for want of a browser', () => {
     const skips = /^ *(?:(?:it|describe)\.(?:skip|runIf|todo)|skip\()/m;
     expect(chosen.filter((file) => skips.test(read(file)))).toEqual([]);

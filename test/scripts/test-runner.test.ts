@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, symlinkSync } from 'node:fs';
+import { cpSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startProgress } from '../../scripts/test-progress.mjs';
@@ -20,18 +20,25 @@ const SUITE = {
   'test/skips.test.ts': testFile("it.for(['bash', 'bash', 'git'])('%s', (name, { skip }) => skip('needs ' + name));"),
 };
 
-/** Runs a copy of `npm test` on a small suite. */
-function npmTest(
-  argv: readonly string[],
-  files: Readonly<Record<string, string>> = {},
-): { status: number | null; lines: readonly string[] } {
+/** A copy of `npm test` with a small suite. */
+function checkout(files: Readonly<Record<string, string>>): string {
   const cwd = scratch({ ...SUITE, ...files });
   for (const name of RUNNER) cpSync(path.join(ROOT, name), path.join(cwd, name), { recursive: true });
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(cwd, 'node_modules'), 'junction');
-  const env = { ...process.env, CI: '1', CHROME_BIN: 'unused' };
-  const { status, stdout } = spawnSync(process.execPath, ['scripts/test.mjs', '--no-build', ...argv], { cwd, env, encoding: 'utf8' });
-  return { status, lines: stdout.trimEnd().split('\n') };
+  return cwd;
 }
+
+function runIn(cwd: string, argv: readonly string[]) {
+  const env = { ...process.env, CI: '1', NO_COLOR: '1', CHROME_BIN: 'unused', FALLACIES_WHOLE_TABLES: '' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test.mjs', '--no-build', ...argv], {
+    cwd,
+    env,
+    encoding: 'utf8',
+  });
+  return { status, stderr, lines: stdout.trimEnd().split('\n') };
+}
+
+const npmTest = (argv: readonly string[], files: Readonly<Record<string, string>> = {}) => runIn(checkout(files), argv);
 
 it('runs whole files, and ends with what it left out, the reasons for skips and the totals', () => {
   const { status, lines } = npmTest([], { 'test/slow.test.ts': testFile("throw new Error('loaded');") });
@@ -41,7 +48,7 @@ it('runs whole files, and ends with what it left out, the reasons for skips and 
     '1 skipped: needs git',
     '21 passed, 0 failed',
   ]);
-  expect(lines.join('\n')).toMatch(/The slowest files.*(?:\n +[\d.]+ s +[\d.]+ s {2}test\/\w+\.test\.ts){2}/);
+  expect(lines.join('\n')).toMatch(/CPU time of the slowest files:(?:\n +[\d.]+ s {2}test\/\w+\.test\.ts){2}/);
   expect(status).toBe(0);
 });
 
@@ -54,6 +61,36 @@ it('leaves nothing out under --all, and fails skipped tests under --no-skip', ()
 
 it('runs a named file that it would leave out', () => {
   expect(npmTest(['test/rows.test.ts', 'test/slow.test.ts']).lines.at(-1)).toBe('22 passed, 0 failed');
+});
+
+it('runs one row of each kind, or under --whole-tables every row of every file', () => {
+  const cwd = checkout({
+    'test/rows.test.ts': testFile(`import { sample } from './support/sample.ts';
+      it.each(sample([...Array(21).keys()], (row) => String(row % 3)))('row %i', () => {});`),
+  });
+  expect(runIn(cwd, []).lines.at(-1)).toBe('3 passed, 0 failed');
+  expect(runIn(cwd, ['--whole-tables']).lines.at(-1)).toBe('22 passed, 0 failed');
+});
+
+it('bundles the sources again after an edit that keeps size and time, and shows the source line of a failure', () => {
+  const source = (limit: number) =>
+    `type Size = number;\n\nexport function check(size: Size) {\n  if (size > ${limit}) throw new Error(import.meta.url);\n}\n`;
+  const cwd = checkout({
+    'rules/limit.ts': source(5),
+    'src/sizes.ts': "export * from '../rules/limit.ts';",
+    'checklist/': '',
+    'test/rows.test.ts': testFile(`import { check } from '../src/sizes.ts';
+      it('checks', () => check(3));
+      it('loads no second copy', () => expect(import('../rules/' + 'limit.ts')).rejects.toThrow('computed name'));`),
+  });
+  expect(runIn(cwd, ['rows']).lines.at(-1)).toBe('2 passed, 0 failed');
+  const file = path.join(cwd, 'rules/limit.ts');
+  const { atime, mtime } = statSync(file);
+  writeFileSync(file, source(2));
+  utimesSync(file, atime, mtime);
+  const { lines, stderr } = runIn(cwd, ['rows']);
+  expect(lines.at(-1)).toBe('1 passed, 1 failed');
+  expect(stderr).toMatch(/Error: file:.*rules\/limit\.ts\n.* rules\/limit\.ts:4:/);
 });
 
 it('prints the failure of a test, a hook or a file with its message, before the final report', () => {
