@@ -41,7 +41,9 @@ describe('the matrix of cures', () => {
     expect(codeOf(true).filter((code) => wrong.has(code))).toEqual([]);
   });
 
-  const chosen = sample(cells, ({ cure, store }) => [cure.id, `${store.id} ${cure.rule} ${String(cure.isRight)}`]);
+  const chosen = sample(cells, ({ id, cure, store }) =>
+    listed.includes(id) ? id : [cure.id, `${store.id} ${cure.rule} ${String(cure.isRight)}`],
+  );
 
   it.each(chosen)('$id falls short only if it is listed', async (cell) => {
     const { outcome, fallsShort } = await judgeCure(analyse, cell);

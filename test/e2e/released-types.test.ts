@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { declarationErrors, typeBreaks } from '../support/type-breaks.ts';
+import { declarationErrors, errorsOfRelease, typeBreaks } from '../support/type-breaks.ts';
 
 const FOLDER = path.resolve(import.meta.dirname, '../../fixtures/compatibility/declarations');
 const declarationsOf = (release: string, name = 'index'): string => readFileSync(path.join(FOLDER, release, `${name}.d.ts`), 'utf8');
@@ -14,6 +14,7 @@ describe.each([
 
   it.each([...releaseByText.values()])('of %s compiles', (release) => {
     expect(typeBreaks(declarationsOf(release, name), entryPoint)).toEqual({});
+    expect(errorsOfRelease()).toBe('');
   });
 });
 

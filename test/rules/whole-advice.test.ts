@@ -6,12 +6,13 @@ import { sample } from '../support/sample.ts';
 import { adviceIn } from '../support/whole-advice.ts';
 
 // fixtures.test.ts keeps this list complete.
-const names = readFileSync(path.join(import.meta.dirname, 'with-cautions.txt'), 'utf8').split(/\r?\n/);
-const fixtures = readCases(path.resolve(import.meta.dirname, '../../fixtures/rules')).filter(({ name }) => names.includes(name));
+const lines = readFileSync(path.join(import.meta.dirname, 'with-cautions.txt'), 'utf8').split(/\r?\n/);
+const shapes = new Map(lines.map((line) => line.split(' ')).map(([name, ...rest]) => [name, rest]));
+const fixtures = readCases(path.resolve(import.meta.dirname, '../../fixtures/rules')).filter(({ name }) => shapes.has(name));
 
 it('the fixtures of the rules print no fix without its notes, in any output', { timeout: 900_000 }, async () => {
   const found = [];
-  for (const { name, files } of sample(fixtures, ({ rule, name }) => `${rule} ${path.extname(name) === '' ? 'folder' : 'file'}`))
+  for (const { name, files } of sample(fixtures, ({ rule, name }) => shapes.get(name).map((shape) => `${rule} ${shape}`)))
     found.push(...(await adviceIn(files)).map((advice) => ({ name, ...advice })));
   expect(found.filter(({ isWhole }) => !isWhole)).toEqual([]);
   // Only the table of items and the brief review print no fix.

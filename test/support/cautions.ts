@@ -5,7 +5,9 @@ interface Advice {
 
 export const hasCautions = ({ fix = '', notes }: Advice) => notes !== undefined || fix.includes('. ');
 
-/** Few fixtures that together print each distinct fix with cautions, one name on each line. */
+const shapeOf = ({ fix = '', notes = [] }: Advice) => `${fix.includes('. ') ? 'conditions' : 'plain'}${notes.length > 0 ? '+notes' : ''}`;
+
+/** Few fixtures that together print each distinct fix with cautions, one on each line, with the shapes of its advice. */
 export function fixturesWithCautions(findings: ReadonlyMap<string, readonly Advice[]>): string {
   let left = [...findings].map(([name, found]) => ({
     name,
@@ -14,7 +16,8 @@ export function fixturesWithCautions(findings: ReadonlyMap<string, readonly Advi
   const chosen: string[] = [];
   while (left.some(({ texts }) => texts.length > 0)) {
     const [best] = left.toSorted((a, b) => b.texts.length - a.texts.length);
-    chosen.push(`${best.name}\n`);
+    const shapes = new Set(findings.get(best.name).filter(hasCautions).map(shapeOf));
+    chosen.push(`${[best.name, ...shapes].join(' ')}\n`);
     left = left.map(({ name, texts }) => ({ name, texts: texts.filter((text) => !best.texts.includes(text)) }));
   }
   return chosen.sort().join('');

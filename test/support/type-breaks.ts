@@ -49,6 +49,12 @@ export function declarationErrors(): string {
   return project.formatDiagnosticsWithColorAndContext(project.getPreEmitDiagnostics());
 }
 
+/** Like `declarationErrors`, for only the release that was compared last. */
+export function errorsOfRelease(): string {
+  const released = project.getSourceFileOrThrow('released.d.ts');
+  return project.formatDiagnosticsWithColorAndContext(project.getProgram().getSemanticDiagnostics(released));
+}
+
 /** One line of code. A function fits its old type if it accepts the old arguments and returns the old result. */
 function useOf(name: string, symbol: ts.Symbol): string {
   if (VALUES.includes(name)) return fits((release) => `typeof ${release}.${name}`);
