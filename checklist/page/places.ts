@@ -111,7 +111,16 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
         worker ? workerLines(worker) : [labelled(at, HOTSPOT_LABELS[kind])],
         repeats && [labelled(repeats.location, 'may run again')],
       );
-      return { id, kind, text, at, lines, also: repeats ? [placeOf(repeats.location)] : [], question: QUESTION_OF_RULE[rule], hotspot };
+      return {
+        id,
+        kind,
+        text,
+        at,
+        lines,
+        also: repeats ? [placeOf(repeats.location)] : [],
+        question: QUESTION_OF_RULE[`${rule} ${hotspot.source}`] ?? QUESTION_OF_RULE[rule],
+        hotspot,
+      };
     });
 }
 

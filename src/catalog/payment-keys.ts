@@ -5,9 +5,11 @@ export interface PaymentKey {
   readonly provider: string;
   /** Matches the URL of a request, or `PACKAGE CALLEE` for a call of an SDK. */
   readonly request: RegExp;
-  /** The first is the one to advise. Letter case is ignored. */
+  /** Headers, options, or paths from the top of the body. The first is the one to advise. Letter case is ignored. */
   readonly fields: readonly [string, ...string[]];
   readonly place: 'options' | 'headers' | 'body';
+  /** Every such request moves money, also where its path does not say so. */
+  readonly pays?: true;
   /** For how long a key is certainly kept. Absent if the docs do not say. */
   readonly keptFor?: string;
   /** What a repeat returns. Absent if the docs do not say. */
@@ -40,6 +42,13 @@ export const paymentKeys: readonly PaymentKey[] = [
   },
   {
     provider: 'Stripe',
+    request: /^stripe .*meterEventStream\.create$/,
+    fields: ['events.identifier'],
+    place: 'body',
+    source: 'the types of stripe 17.7.0',
+  },
+  {
+    provider: 'Stripe',
     request: /^stripe .*\bv2\./,
     fields: ['idempotencyKey'],
     place: 'options',
@@ -51,7 +60,7 @@ export const paymentKeys: readonly PaymentKey[] = [
   {
     provider: 'PayPal',
     request: /\/v1\/payments\/payouts\/?$/,
-    fields: ['sender_batch_id', 'PayPal-Request-Id'],
+    fields: ['sender_batch_header.sender_batch_id', 'PayPal-Request-Id'],
     place: 'body',
     keptFor: '30 days',
     onRepeat: 'an error that links to the first payout',
@@ -84,6 +93,7 @@ export const paymentKeys: readonly PaymentKey[] = [
     request: /api\.paystack\.co\/(?:transfer|charge|transaction\/charge_authorization)\/?$/,
     fields: ['reference'],
     place: 'body',
+    pays: true,
     onRepeat: 'an error',
     source: 'https://paystack.com/docs/api/errors',
   },

@@ -45,7 +45,7 @@ export const deliveries: Readonly<Record<string, CureScenario>> = {
   'key-from-job': { ...SENDS_ONCE, flawed: ['checkThenRecord'] },
   'key-from-operation': {
     ...SENDS_ONCE,
-    flawed: ['keyFromPayload', 'keyFromOrder', 'receiverIgnoresKey'],
+    flawed: ['keyFromPayload', 'keyFromOrder', 'randomKey', 'receiverIgnoresKey'],
     trials: {
       ...SENDS_ONCE.trials,
       'equal operations': inOrder('50 + 50', PAY, ['second', 50]),

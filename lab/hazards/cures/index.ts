@@ -1,7 +1,7 @@
 import { checkedInserts } from './checked-inserts.ts';
 import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
-import { jobPayment } from './job-payment.ts';
+import { jobPayment, keyForPeriod } from './job-payment.ts';
 import { jobTable } from './job-table.ts';
 import { lateFinish } from './late-finish.ts';
 import { leases } from './leases.ts';
@@ -24,4 +24,5 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   cursor,
   'job-table': jobTable,
   'job-payment': jobPayment,
+  'key-for-period': keyForPeriod,
 };

@@ -83,3 +83,13 @@ export const jobPayment: CureScenario = {
     }),
   },
 };
+
+/** A key alone, while the provider remembers it and does not fail. */
+export const keyForPeriod: CureScenario = {
+  ...jobPayment,
+  flawed: ['debtAndRun', 'debtAlone'],
+  advised: ['debtAndPeriod'],
+  trials: Object.fromEntries(
+    Object.entries(jobPayment.trials).filter(([fault]) => ['lost reply', 'crash', 'overlap', 'next period'].includes(fault)),
+  ),
+};

@@ -1,11 +1,13 @@
 // Names of the files that start a service.
 import { heuristic } from './define.ts';
 
-/** A module that Node or a framework loads without an import, by its path in the package. */
-export const START_UP_MODULE = heuristic(
-  /^(?:src\/)?(?:index|main|start|server|app|instrumentation|hooks\.server|next\.config|app\/entry\.server|server\/plugins\/[^/]+)\.[cm]?[jt]sx?$/,
-  ['src/main.ts', 'instrumentation.ts', 'server/plugins/http.ts'],
-  ['src/dispatcher.ts', 'src/http/index.ts'],
+/** The module with which a process usually starts, by its path in the package. */
+export const MAIN_MODULE = heuristic(/^(?:src\/)?(?:index|main|start|server|app)\.[cm]?[jt]sx?$/, ['src/main.ts'], ['src/http/index.ts']);
+/** A module that a framework loads without an import, by its path in the package. */
+export const FRAMEWORK_HOOK = heuristic(
+  /^(?:src\/)?(?:instrumentation|hooks\.server|next\.config|app\/entry\.server|server\/plugins\/[^/]+)\.[cm]?[jt]sx?$/,
+  ['instrumentation.ts', 'server/plugins/http.ts'],
+  ['src/dispatcher.ts'],
 );
 /** A file that may hold Node's command line or `NODE_OPTIONS`. */
 export const LAUNCH_FILE = heuristic(

@@ -10,7 +10,7 @@ import { addsVariableStep, patchAdds } from './requests/additive-writes.ts';
 import type { Attempt } from './requests/fresh-values.ts';
 import { isNonIdempotent, isPaymentOrMessage, type Names } from './requests/non-idempotent.ts';
 import { safeEffectByProcedureName } from './requests/procedure.ts';
-import { hasSafeToRepeatUrl, isHarmlessByName } from './requests/safe-posts.ts';
+import { addressText, hasSafeToRepeatUrl, isHarmlessByName } from './requests/safe-posts.ts';
 import { involvesMoney, isReadModifyWrite, partsOfEffect, type SideEffect } from './side-effect.ts';
 import type { StatementColumn } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
@@ -58,7 +58,9 @@ function harmOfWrite(program: Program, effect: SideEffect, attempt: Attempt, nam
  */
 function outcomeOfSafePost(program: Program, { ref, callee }: SideEffect, names: Names): RepeatHarm['outcome'] | undefined {
   if (callee.library.category !== 'http' || isDeclaredWrite(callee)) return undefined;
-  const looksSafe = hasSafeToRepeatUrl(program, ref) || (isHarmlessByName(names) && !isPaymentOrMessage(program, ref, callee, []));
+  const looksSafe =
+    hasSafeToRepeatUrl(program, ref) ||
+    (isHarmlessByName(names, addressText(program, ref)) && !isPaymentOrMessage(program, ref, callee, []));
   return looksSafe ? 'unknown' : safeEffectByProcedureName(program, ref);
 }
 

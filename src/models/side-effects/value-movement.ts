@@ -2,6 +2,7 @@
 import { calleeText, isDeclaredWrite, stringOf, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import { moneyInSdkCall, moneyInUrl, valueHeldIn, valueMovedByFunction, valueMovedByInsert } from '../money/index.ts';
 import { memberSent } from './requests/payload.ts';
+import { paymentKeyOf } from './requests/payment-provider.ts';
 import { addressText } from './requests/safe-posts.ts';
 import { argumentsAt } from './statements/callback-uses.ts';
 import { incrementsOf } from './statements/increments.ts';
@@ -32,7 +33,12 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
 /** `stripe.refunds.create(…)`, or a POST to `/payouts`. */
 export function isPayment(program: Program, { ref, callee, operation }: Access): boolean {
   const { category } = callee.library;
-  if (category === 'http' && operation === 'send' && moneyInUrl(addressText(program, ref)) === 'payment') return true;
+  if (
+    category === 'http' &&
+    operation === 'send' &&
+    (moneyInUrl(addressText(program, ref)) === 'payment' || paymentKeyOf(program, ref, callee)?.pays === true)
+  )
+    return true;
   if ((category !== 'vendor' && !isDeclaredWrite(callee)) || operation === 'read') return false;
   const money = moneyInSdkCall(calleeText(ref.unit, ref.call));
   return money === 'payment' || (money === 'intent' && isConfirmed(program, ref));

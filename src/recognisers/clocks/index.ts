@@ -17,3 +17,4 @@ export { timeCursorsIn } from './watermarks/cursors.ts';
 export { declaredItemKeysIn } from './ids/item-keys.ts';
 export { clockPositionsIn } from './writes/positions.ts';
 export { clockScoresIn } from './writes/scores.ts';
+export { isFallbackForId } from './ids/candidates.ts';

@@ -17,13 +17,14 @@ export function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly Gro
 
 /** No two say the same, and at most one is of a kind that is seldom useful. Within each tier, the given order stays. */
 export function firstHotspots(hotspots: readonly ReviewedHotspot[]): readonly Group[] {
-  const tierOf = ([{ source, repeats }]: Group): number => {
+  const tierOf = ([{ source, rule, repeats }]: Group): number => {
+    if (source === 'clock-key' && rule === 'require-idempotency-key') return 1;
     if (LAST.includes(source)) return 3;
     if (source === 'keyless-payment' || repeats?.kind === 'payment') return 0;
     return FIRST.includes(source) ? 1 : 2;
   };
   const distinct = [...groupBy(groupByCause(hotspots), ([{ question }]) => question).values()].map(([first]) => first);
   const ordered = distinct.sort((a, b) => tierOf(a) - tierOf(b));
-  const firstOfLast = ordered.findIndex(([{ source }]) => LAST.includes(source));
+  const firstOfLast = ordered.findIndex((group) => tierOf(group) === 3);
   return ordered.slice(0, firstOfLast < 0 ? SHOWN : Math.min(SHOWN, firstOfLast + 1));
 }

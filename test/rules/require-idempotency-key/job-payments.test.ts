@@ -66,7 +66,7 @@ it.each([
 
 it.each([
   ['api.stripe.com/v1/transfers', 'Idempotency-Key', 'headers'],
-  ['api-m.paypal.com/v1/payments/payouts', 'sender_batch_id', 'body'],
+  ['api-m.paypal.com/v1/payments/payouts', 'sender_batch_header.sender_batch_id', 'body'],
   ['api.razorpay.com/v1/payouts', 'X-Payout-Idempotency', 'headers'],
   ['api.razorpay.com/v1/transfers', 'X-Transfer-Idempotency', 'headers'],
   ['api.razorpay.com/v1/payments/1/refund', 'X-Refund-Idempotency', 'headers'],
@@ -74,7 +74,10 @@ it.each([
 ])('names and accepts only the field of %s', async (url, field, place) => {
   const post = (body: string, headers: string) =>
     check(`await axios.post('https://${url}', { amount: row.cents, ${body} }, { headers: { ${headers} } });`);
-  const key = `'${field}': row.key`;
+  const key = field
+    .split('.')
+    .reduceRight((value, name) => `{ '${name}': ${value} }`, 'row.key')
+    .slice(1, -1);
   expect((await post('', "'X-Idempotency-Key': row.key")).findings[0]?.fix).toContain(`\`${field}\` in the ${place}`);
   expect((await (place === 'body' ? post(key, '') : post('', key))).findings).toEqual([]);
 });

@@ -3,8 +3,8 @@ import { LOOKUP_FUNCTION, READING_FUNCTION } from '../../../link/heuristics/inde
 import { nearestFunctionName } from '../../../link/ir/index.ts';
 import { effectOf, isPatch, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { namesSideEffect } from './effect-names.ts';
-import { isGenericSenderName, isPaymentOrMessage, lastUrlSegment, proceduresAt } from './non-idempotent.ts';
-import { addressText } from './safe-posts.ts';
+import { isGenericSenderName, isPaymentOrMessage, proceduresAt } from './non-idempotent.ts';
+import { addressText, lastUrlSegment } from './safe-posts.ts';
 
 /** `POST /search`, or a POST in `getPrices` whose URL and payload name no effect. `path` is the request and its callers, innermost first. */
 export function isNamedAsRead(program: Program, path: readonly CallRef[], callee: OperationCallee): boolean {

@@ -11,7 +11,7 @@ import {
 } from '../../../link/heuristics/index.ts';
 import { argumentId, arrayElements, literalAt, usesOfValue, withoutSqlComments } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Use, ValueId } from '../../../link/ir/index.ts';
-import { LOWER_BOUND_AT_END, SCHEDULED_STATE, SUBTRACTS_INTERVAL } from '../../../link/sql/index.ts';
+import { LOWER_BOUND_AT_END, SCHEDULED_STATE, subtractsMargin } from '../../../link/sql/index.ts';
 import { namesInChain, type Program } from '../../../link/values/index.ts';
 import { fieldReadAt, isFromClock } from '../../../models/clock/index.ts';
 import { hasNoProjectCallee } from '../code/calls.ts';
@@ -30,7 +30,7 @@ export function isLowerBoundOfRequest(program: Program, unit: FileUnit, time: Va
   const boundsQuery = queryConditionsIn(program, unit).some(
     ({ value, isLowerBound, column, text = '' }) =>
       value === time &&
-      !SUBTRACTS_INTERVAL.test(text) &&
+      !subtractsMargin(text, column) &&
       isLowerBound &&
       (isEventTime(column) || isChangeTime(column)) &&
       !isScheduledColumn(program, unit, column),

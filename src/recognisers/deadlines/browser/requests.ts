@@ -38,7 +38,8 @@ function baseUrlsOf(program: Program, ref: CallRef, { operation, on }: Operation
   if (operation.is !== 'remote-call' || operation.base === undefined) return [];
   const perCall = program.property(optionsArgument(program, ref, operation.options ?? []), operation.base.option);
   if (perCall.is !== 'undefined') return [perCall];
-  const assigned = on === undefined ? [] : assignedDefaults(program, on, operation.base.write, ref);
+  // A bundle has one process, whose entry is usually not seen.
+  const assigned = on === undefined ? [] : assignedDefaults(program, on, operation.base.write, ref, () => 'yes');
   return assigned.map((value) => value ?? unknown('the address is not in the code'));
 }
 

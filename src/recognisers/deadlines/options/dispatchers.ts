@@ -1,15 +1,12 @@
 /** Decides whether the timeout of an undici dispatcher reaches a request: something must install it, and Node must support it. */
 import { dispatcherConflicts, fetchDispatcher, type DispatcherConflict } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf, loadedWith, loadersOf } from '../../../link/callgraph/index.ts';
-import { LAUNCH_FILE, START_UP_MODULE } from '../../../link/heuristics/index.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, loadersOf } from '../../../link/callgraph/index.ts';
 import { usesIn, type FileUnit } from '../../../link/ir/index.ts';
-import { defineQuery } from '../../../link/query/index.ts';
 import type { CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
-import { declaredNodeVersion, readFileInDirectory } from '../model/node-runtime.ts';
+import { declaredNodeVersion } from '../model/node-runtime.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
-
-type Answer = 'yes' | 'no' | 'unknown';
+import { isLoaded, isStartUpModule, type Answer } from './loaded.ts';
 
 /** Adjusts the `outcome` of `setGlobalDispatcher(…)` for a request in `unit`. It applies only if the setter runs and Node supports it. */
 export function globalDispatcherOutcome(
@@ -46,38 +43,6 @@ function unsupportedOutcome(program: Program, unit: FileUnit, matters: (conflict
       : { kind: 'unsupported', fault: { kind: `${conflict.effect}-dispatcher`, node: node.range, fix: conflict.fix } };
   }
   return undefined;
-}
-
-export function isLoaded(program: Program, module: FileUnit, user: FileUnit): Answer {
-  return module === user || loadedWith(program, module).has(user) ? 'yes' : isLoadedAtStartUp(program, module);
-}
-
-/** Frameworks and `node --import` load modules that share no importer with the rest of the program. */
-const isLoadedAtStartUp = defineQuery((program: Program, module: FileUnit): Answer => {
-  const loaders = loadersOf(program, module);
-  const words = launchWords(program, program.binder.packageOf(module.path));
-  const preloaded = new Set(words.filter((_, index) => PRELOAD_FLAGS.has(words[index - 1])).map(moduleName));
-  if (loaders.some((loader) => isStartUpModule(program, loader) || preloaded.has(moduleName(loader.path)))) return 'yes';
-  const isNamed = words.some((word) => /[./]/.test(word) && moduleName(word) === moduleName(module.path));
-  return loaders.length > 1 || isNamed ? 'unknown' : 'no';
-});
-
-const PRELOAD_FLAGS: ReadonlySet<string | undefined> = new Set(['--import', '--require', '-r']);
-
-/** The words of the files that say how a package is started. */
-function launchWords(program: Program, directory: string): readonly string[] {
-  const names = (program.manifests?.listDirectory(directory) ?? []).filter((name) => LAUNCH_FILE.test(name));
-  return names.flatMap((name) => readFileInDirectory(program, directory, name)?.match(/[\w./-]+/g) ?? []);
-}
-
-/** The part of a path that a build keeps: `setup` for both `src/setup.ts` and `dist/setup.js`. */
-function moduleName(path: string): string {
-  return path.slice(path.lastIndexOf('/') + 1).replace(/\.[cm]?[jt]s$/, '');
-}
-
-function isStartUpModule(program: Program, { path }: FileUnit): boolean {
-  const directory = program.binder.packageOf(path);
-  return START_UP_MODULE.test(directory === '' ? path : path.slice(directory.length + 1));
 }
 
 /** Whether anything calls the function around the setter. A framework may call methods, and the exports of a start-up module. */

@@ -1,7 +1,7 @@
 /** Decides whether a default is assigned after a call has copied the defaults: `const api = axios.create(); axios.defaults.timeout = ms`. */
 import { callbackEdgeOf, callersOf, runsBefore, type LoadPoint } from '../../../link/callgraph/index.ts';
 import { functionBody, isAfter, type CallEvent, type FileUnit, type FunctionId, type MemberWrite } from '../../../link/ir/index.ts';
-import type { CallRef, Program } from '../../../link/values/index.ts';
+import { constructionsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 
 /** Whether `write` runs after the call `ref`. Returns `sometimes` if the order depends on the entry module or on the caller. */
 export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberWrite, ref: CallRef): 'yes' | 'no' | 'sometimes' {
@@ -16,11 +16,13 @@ export function isAssignedAfter(program: Program, unit: FileUnit, write: MemberW
   return late.includes(false) ? 'sometimes' : 'yes';
 }
 
-/** The call itself at the top level, or the top-level calls of the synchronous factory around it. */
+/** The call itself at the top level, or the top-level calls of the synchronous factory or constructor around it. */
 function startUpPointsOf(program: Program, { unit, call }: CallRef): readonly LoadPoint[] {
   if (isTopLevel(unit, call.function)) return [pointOf(unit, call)];
-  if (unit.function(call.function)?.async === true) return [];
-  return callersOf(program, { unit, function: call.function })
+  const fn = unit.function(call.function);
+  if (fn === undefined || fn.async) return [];
+  const constructs = fn.kind === 'constructor' || (fn.kind === 'field' && fn.static !== true);
+  return (constructs ? constructionsOf(program, unit, fn.class) : callersOf(program, { unit, function: fn.id }))
     .filter((caller) => isTopLevel(caller.unit, caller.call.function))
     .map((caller) => pointOf(caller.unit, caller.call));
 }

@@ -161,7 +161,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq'; export const fees = new Queue('fees', { defaultJobOptions: { attempts: 3 } });
       new Worker('fees', async (job) => { for (const fee of job.data.fees) await stripe.transfers.create({ amount: 5 }, { SLOT }); });`,
     wrong: '',
-    says: 'for each scheduled run',
+    says: 'every later run must send that same key',
     advised: 'idempotencyKey: fee.id',
   },
   {
