@@ -71,5 +71,5 @@ function targetOf(id: string, context: RiskContext, visited: readonly string[]):
   const finding = reviewed.findings.find(({ fingerprint }) => isNamed(fingerprint));
   if (finding === undefined) return undefined;
   const isClosed = isAccepted(finding, reviewed.date) || reviewed.dismissals.some((entry) => dismissesFinding(entry, finding));
-  return { id: (isClosed ? undefined : riskOfRule.get(finding.rule)) ?? shortId(finding.fingerprint), isClosed };
+  return { id: (isClosed ? undefined : riskOfRule(finding.rule, finding.messageId)) ?? shortId(finding.fingerprint), isClosed };
 }

@@ -9,7 +9,7 @@ export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'f
   readonly family: string;
   /** For evidence from a check. A finding has its own. A practice is a problem where a check gives it a higher one. */
   readonly severity: SystemRisk['severity'];
-  /** Rules whose findings are of this kind. */
+  /** Rules whose findings are of this kind. `rule/message` takes one message out of its rule's kind. */
   readonly rules?: readonly string[];
 }
 
@@ -31,6 +31,15 @@ export const riskKinds = {
     rules: ['no-early-ack'],
     consequence: 'The message is deleted although its work failed.',
     fix: cures.lateAcknowledgement.fix,
+  },
+  'marked-before-work': {
+    title: 'An event is marked as seen before its work is done',
+    family: 'acknowledging',
+    impact: 'messages',
+    severity: 'high',
+    rules: ['no-early-ack/markedFirst'],
+    consequence: 'If the work fails, the redelivery is dropped as a duplicate.',
+    fix: cures.markWithWork.fix,
   },
   'ignored-item-failures': {
     title: 'Failed messages of a batch are lost',
@@ -563,7 +572,11 @@ export const riskKinds = {
 
 export type RiskId = keyof typeof riskKinds;
 
-/** The kind of risk that each rule reports. */
-export const riskOfRule: ReadonlyMap<string, string> = new Map(
+const RISK_OF_RULE: ReadonlyMap<string, string> = new Map(
   Object.entries<RiskKind>(riskKinds).flatMap(([id, { rules = [] }]) => rules.map((rule) => [rule, id] as const)),
 );
+
+/** The kind of risk that a rule's message reports. */
+export function riskOfRule(rule: string, messageId = ''): string | undefined {
+  return RISK_OF_RULE.get(`${rule}/${messageId}`) ?? RISK_OF_RULE.get(rule);
+}

@@ -14,6 +14,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-dual-write': 'writes to its database, then publishes to {broker} as a separate step',
   'no-early-ack': 'acknowledges {broker} messages before their work is done',
   'no-early-ack/swallowed': 'acknowledges {broker} messages even when their work fails',
+  'no-early-ack/markedFirst': 'marks an event as seen before its work is done',
   'no-early-ack/webhook': 'answers {sender} webhooks with 2xx even when their work fails',
   'no-early-ack/webhookErrorResult': 'answers {sender} webhooks with 2xx even when their work fails',
   'no-early-ack/webhookBeforeWork': 'answers {sender} webhooks with 2xx before their work is done',

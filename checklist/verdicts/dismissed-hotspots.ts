@@ -33,5 +33,5 @@ export function withDismissedHotspots(reviewed: Reviewed, answers: readonly Hots
 /** No rule reports a double payment, but the hotspots about repeated writes ask about it. */
 function answersHotspot(site: Evidence, { rule, location }: ReviewedHotspot): boolean {
   const risk = site.risk === 'double-payment' ? 'duplicate-write' : site.risk;
-  return risk === riskOfRule.get(rule) && comparePlaces(site, placeOf(location)) === 0;
+  return risk === riskOfRule(rule) && comparePlaces(site, placeOf(location)) === 0;
 }

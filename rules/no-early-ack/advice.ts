@@ -1,6 +1,7 @@
 /** How to fail a message with each library. */
 import type { Acknowledgement, Note, WebhookSite } from '../../src/link/program-facts.ts';
 import { cures } from '../shared/advice/cures.ts';
+import { oldMarkNotes } from '../shared/advice/retry-notes.ts';
 
 const REPORT: Note = { tag: 'failed message', text: cures.failMessage.fix };
 const STOPS: Note = {
@@ -47,7 +48,8 @@ export function errorResultNotes({ droppedError }: WebhookSite): readonly Note[]
 }
 
 /** What a redelivery would do to the other writes of this sender's handlers in the file. */
-export function redeliveryNotes({ sender }: WebhookSite, repeats: readonly WebhookSite[]): readonly Note[] {
+export function redeliveryNotes({ sender, mark }: WebhookSite, repeats: readonly WebhookSite[]): readonly Note[] {
+  if (mark !== undefined) return oldMarkNotes(mark);
   const risk = repeats.find((site) => site.sender === sender && (site.value !== undefined || site.isClaimedApart === true));
   if (risk === undefined) return [];
   const write = `\`${risk.callee}\` (line ${String(risk.location.start.line)})`;

@@ -49,6 +49,13 @@ export const paymentKeys: readonly PaymentKey[] = [
   },
   {
     provider: 'Stripe',
+    request: /^stripe .*meterEventAdjustments\.create$/,
+    fields: ['cancel.identifier'],
+    place: 'body',
+    source: 'the types of stripe 17.7.0',
+  },
+  {
+    provider: 'Stripe',
     request: /^stripe .*\bv2\./,
     fields: ['idempotencyKey'],
     place: 'options',

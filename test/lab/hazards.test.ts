@@ -18,7 +18,9 @@ function judge(name: string, rule: string, variant: Variant): Promise<Judged> {
 }
 
 it('has a scenario for every folder of examples', () => {
-  expect([...Object.keys(scenarios), 'cures', 'job-table', 'late-finish', 'payments'].sort()).toEqual(readdirSync(EXAMPLES).sort());
+  expect([...Object.keys(scenarios), 'cures', 'job-table', 'late-finish', 'marks', 'payments'].sort()).toEqual(
+    readdirSync(EXAMPLES).sort(),
+  );
 });
 
 describe.each(Object.entries(scenarios))('the scenario %s', (name, scenario) => {

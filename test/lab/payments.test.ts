@@ -29,10 +29,11 @@ it.each(['postgres-lookup', 'postgres-lookup-in-transaction', 'mongodb-lookup'])
   expect(findings.map(({ message }) => message)).toContainEqual(expect.stringContaining('both pass'));
 });
 
-it.each(['postgres-separate-claim', 'mongodb-separate-claim'])('leaves a hotspot in %s, which loses the event', async (name) => {
+it.each(['postgres-separate-claim', 'mongodb-separate-claim'])('reports the mark of %s, which loses the event', async (name) => {
   expect(outcomesOf(name)).toMatchObject({ overlap: ['150'], 'failed credit': ['100'] });
-  const { hotspots } = await runCase({ rule, files: filesOf(name), marks: [] }, true);
-  expect(hotspots.map((hotspot) => hotspot.rule)).toContain(rule);
+  const { findings, hotspots } = await runCase({ rule: 'no-early-ack', files: filesOf(name), marks: [] }, true);
+  expect(findings.map(({ messageId }) => messageId)).toEqual(['markedFirst']);
+  expect(hotspots.map((hotspot) => hotspot.rule)).not.toContain(rule);
 });
 
 it.each(['postgres-claim', 'postgres-function', 'mongodb-claim'])('does not report %s, which credits once', async (name) => {

@@ -202,7 +202,7 @@ describe('a review', () => {
   });
 
   it('has a kind of risk for every rule', () => {
-    expect([...riskOfRule.keys()].sort()).toEqual(rules.map(({ id }) => id).sort());
+    expect(rules.filter(({ id }) => riskOfRule(id) === undefined)).toEqual([]);
   });
 
   it('asks about the code of the repository', async () => {

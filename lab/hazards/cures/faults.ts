@@ -44,7 +44,7 @@ export function overlap(first: Arguments, second: Arguments, correct: string, du
 }
 
 /** The result, or `undefined` as soon as a statement waits for a lock. MongoDB retries instead, so its conflicts keep rising. */
-async function unlessBlocked<Result>({ select, mongodb }: Context, pending: Promise<Result>): Promise<Result | undefined> {
+export async function unlessBlocked<Result>({ select, mongodb }: Context, pending: Promise<Result>): Promise<Result | undefined> {
   let isSettled = false;
   const isBlocked = async (): Promise<boolean> => (await select('SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)')) === true;
   let firstCount: number | undefined;

@@ -5,6 +5,7 @@ import { jobPayment, keyForPeriod } from './job-payment.ts';
 import { jobTable } from './job-table.ts';
 import { lateFinish } from './late-finish.ts';
 import { leases } from './leases.ts';
+import { marks } from './marks.ts';
 import { paging } from './paging.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
@@ -22,6 +23,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...storeForms,
   ...paging,
   cursor,
+  marks,
   'job-table': jobTable,
   'job-payment': jobPayment,
   'key-for-period': keyForPeriod,

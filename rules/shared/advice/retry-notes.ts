@@ -1,5 +1,5 @@
 /** Cautions for the advice on retried and redelivered work. */
-import type { Note } from '../../../src/link/program-facts.ts';
+import type { Location, Note } from '../../../src/link/program-facts.ts';
 
 export const retryNotes = {
   retryAfter: { tag: 'retry-after', text: 'Never wait less than a `Retry-After` header demands.' },
@@ -37,4 +37,12 @@ export function throttlingNote(status: number): Note {
     inFix: true,
     text: `The service may report throttling as ${String(status)}, so keep retrying those errors.`,
   };
+}
+
+/** For any other cure of a handler that marks its event as seen before the work. */
+export function oldMarkNotes(mark: { readonly location: Location } | undefined): readonly Note[] {
+  if (mark === undefined) return [];
+  const { path, start } = mark.location;
+  const text = `The mark at ${path}:${String(start.line)} has to go too: it commits before the work, so a redelivery would be dropped as a duplicate.`;
+  return [{ tag: 'old mark', inFix: true, text }];
 }

@@ -5,7 +5,7 @@ import { heuristic } from './define.ts';
 export const MAIN_MODULE = heuristic(/^(?:src\/)?(?:index|main|start|server|app)\.[cm]?[jt]sx?$/, ['src/main.ts'], ['src/http/index.ts']);
 /** A module that a framework loads without an import, by its path in the package. */
 export const FRAMEWORK_HOOK = heuristic(
-  /^(?:src\/)?(?:instrumentation|hooks\.server|next\.config|app\/entry\.server|server\/plugins\/[^/]+)\.[cm]?[jt]sx?$/,
+  /^(?:src\/)?(?:instrumentation|hooks\.server|next\.config|config\/bootstrap|app\/entry\.server|server\/plugins\/[^/]+)\.[cm]?[jt]sx?$/,
   ['instrumentation.ts', 'server/plugins/http.ts'],
   ['src/dispatcher.ts'],
 );

@@ -9,21 +9,21 @@ import type { ReachedEffect, ReachedEffects } from './reached.ts';
 import type { Attempt } from './requests/fresh-values.ts';
 
 /**
- * Whether an inserted id and a write to the same database visibly commit one by one. Two inserts count only if one of them has a
- * connection of its own: otherwise the first is often just a parent row.
+ * The inserted id that guards a write to the same database, if they visibly commit one by one.
+ * Two inserts count only if one of them has a connection of its own: otherwise the first is often just a parent row.
  */
-export function isClaimedApart(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): boolean {
+export function separateClaimOf(program: Program, write: ReachedEffect, work: ReachedEffects, attempt: Attempt): ReachedEffect | undefined {
   const { ref, callee, operation } = write.effect;
-  if ((operation !== 'increment' && operation !== 'insert') || callee.library.category !== 'database') return false;
+  if ((operation !== 'increment' && operation !== 'insert') || callee.library.category !== 'database') return undefined;
   const best = bestDuplicateCheck(program, write, work, attempt);
-  if (best?.check !== 'stops' || isInBatch(best.by)) return false;
+  if (best?.check !== 'stops' || isInBatch(best.by)) return undefined;
   const claim = best.by.effect;
-  if (claim.operation !== 'insert' || claim.callee.library !== callee.library) return false;
+  if (claim.operation !== 'insert' || claim.callee.library !== callee.library) return undefined;
   const [ofClaim, ofWrite] = [connectionOf(program, claim.ref), connectionOf(program, ref)];
   const areShared = isShared(ofClaim) && isShared(ofWrite);
-  if (areShared && operation === 'insert') return false;
-  if (runsOn(ofClaim, ofWrite) === 'no') return true;
-  return areShared && !pathOf(write).some((hop) => holdsAnything(program, hop));
+  if (areShared && operation === 'insert') return undefined;
+  const isApart = runsOn(ofClaim, ofWrite) === 'no' || (areShared && !pathOf(write).some((hop) => holdsAnything(program, hop)));
+  return isApart ? best.by : undefined;
 }
 
 function isShared(connection: Connection): boolean {

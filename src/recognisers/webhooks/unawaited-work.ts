@@ -8,7 +8,7 @@ import type { WebhookEntry } from '../../models/entries/index.ts';
 import { isNoise, isWrite, runsOnFailure } from '../../models/side-effects/index.ts';
 import { respondsInCallback } from '../../models/summaries/index.ts';
 import { verifyingFunctions } from './deliveries.ts';
-import { deferredWorkOf, isClaim, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
+import { deferredWorkOf, isInCache, isInStore, isQueued, runsBefore, spanIn, workOf, type Step } from './work.ts';
 
 /** The first write that nothing waits for. Beside an awaited write to a store or queue it is taken as optional, or as recoverable. */
 export function unawaitedWorkOf(program: Program, unit: FileUnit, entry: WebhookEntry): readonly WebhookSite[] {
@@ -17,7 +17,7 @@ export function unawaitedWorkOf(program: Program, unit: FileUnit, entry: Webhook
   if (handler === undefined || redelivery === 'manual' || redelivery === 'never') return [];
   const deferred = deferredWorkOf(program, entry);
   const writes = [...workOf(program, entry).steps, ...deferred]
-    .filter((step) => isWrite(step.effect) && !runsOnFailure(step) && !isNoise(program, step) && !isClaim(step))
+    .filter((step) => isWrite(step.effect) && !runsOnFailure(step) && !isNoise(program, step) && !isInCache(step))
     .sort((a, b) => (a.path[0]?.call.span[0] ?? 0) - (b.path[0]?.call.span[0] ?? 0));
   const unawaitedCall = (step: Step): CallRef | undefined => {
     const found = deferred.includes(step)

@@ -13,7 +13,8 @@ describe('the work of a webhook', () => {
     ['nothing', 'await Promise.all(lines.map((line) => save(line))); res.end();'],
     ['nothing', 'save(id).then(() => res.end());'],
     ['nothing', 'saveAndAnswer(id, res);'],
-    ['nothing', "await db('inbox').insert({ id }); save(id); res.end();"],
+    ['nothing', "await db('inbox').insert({ payload: lines }); save(id); res.end();"],
+    ['finding', "await db('inbox').insert({ id }); save(id); res.end();"],
   ])('gives %s for %s', async (result, body) => {
     expect(await reported('no-early-ack', webhook(body))).toBe(result);
   });

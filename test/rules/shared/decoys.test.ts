@@ -27,6 +27,7 @@ const paystack = (body: string) =>
 it.each([
   ['a status of the run, set before and after it', 'finding', job({ first: status('runs', 'running'), last: status('runs', 'done') })],
   ['a deletion in another table', 'finding', job({ first: "await db.query('DELETE FROM sessions');" })],
+  ['a status behind a view', 'question', job({ from: 'due_bookings', before: status('bookings', 'closed') })],
   ['a status in a joined table', 'question', job({ from: 'payouts JOIN bookings USING (id)', before: status('bookings', 'closed') })],
   [
     'a batch id on top, and the time in the real one',
@@ -74,6 +75,7 @@ it.each([
   ['DROP INDEX "public"."IDX_1a"', false],
   ['ALTER TABLE "tickets" DROP CONSTRAINT "UQ_1a"', false],
   ['ALTER TABLE "tickets" DROP CONSTRAINT "FK_2b"', true],
+  ['DROP INDEX tickets_guest_seat_unique', false],
   ['ALTER TABLE "shows" DROP CONSTRAINT "UQ_3c"', true],
 ])('after %s, a unique key proves a retry safe: %s', async (later, isSafe) => {
   const { outcome } = await judgedBy(KEYS, {
@@ -115,4 +117,27 @@ it.each([
     'src/worker.ts': `${head} import axios from 'axios'; setInterval(() => axios.get('https://a.test/tides'), 60000);`,
   };
   expect((await judgedBy('require-timeout', files, { start: 'node dist/server.js', worker })).outcome).toBe(outcome);
+});
+
+it.each([
+  ['for (const name of names) await import(`./plugins/${name}`);', 'axios.defaults.timeout = 5000;', 'unknown'],
+  ["import './plugins/limits.js';", 'export function setUp() { axios.defaults.timeout = 5000; }', 'finding'],
+])('%s of a module with %s gives: %s', async (load, set, outcome) => {
+  const files = {
+    'src/plugins/limits.ts': `import axios from 'axios'; ${set}`,
+    'src/server.ts': `import axios from 'axios'; ${load} setInterval(() => axios.get('https://a.test/tides'), 60000);`,
+  };
+  expect((await judgedBy('require-timeout', files)).outcome).toBe(outcome);
+});
+
+it.each([
+  ['const entry = db.outbox.create({ data: { id } }); await db.$transaction([db.order.create({ data: { id } }), entry]);', 'quiet'],
+  ['await db.$transaction([db.order.create({ data: { id } }), add(id)]);', 'quiet'],
+  ['await db.$transaction([db.order.create({ data: { id } })]); await db.$transaction([add(id)]);', 'finding'],
+])('an outbox that is written by %s gives: %s', async (writes, outcome) => {
+  const code = `import { PrismaClient } from '@prisma/client'; import { Kafka } from 'kafkajs';
+    const db = new PrismaClient(); const producer = new Kafka({ brokers: [] }).producer();
+    const add = (id) => db.outbox.create({ data: { id } });
+    export async function place(id) { ${writes} await producer.send({ topic: 'orders', messages: [{ value: id }] }); }`;
+  expect((await judgedBy('no-dual-write', code)).outcome).toBe(outcome);
 });

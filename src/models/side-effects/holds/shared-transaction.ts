@@ -19,7 +19,7 @@ export type OpenTransaction = Extract<SessionHold, { kind: 'transaction' }> & { 
 /** 'maybe' if a connection cannot be traced, or the transaction is open only on some paths. */
 export function sharesTransaction(program: Program, one: Path, other: Path): Certainty {
   const statements = [...one.slice(-1), ...other.slice(-1)];
-  const [batch, otherBatch] = statements.map(batchAround);
+  const [batch, otherBatch] = [one, other].map(batchOnPath);
   if (batch !== undefined && batch === otherBatch) return 'yes';
   const answers = commonTransactions(program, one, other).map((open) => statements.map((ref) => runsInTransaction(program, ref, open)));
   if (answers.some((both) => both.every((answer) => answer === 'yes'))) return 'yes';
@@ -27,6 +27,12 @@ export function sharesTransaction(program: Program, one: Path, other: Path): Cer
   if ([one, other].some((path) => transactionsOn(program, path).length > 0)) return 'no';
   // `query(text, values, tx)` may be passed a transaction that was opened before the paths start.
   return statements.every((ref) => ref.call.arguments.length > 2 && queryHelperOperation(program, ref) !== undefined) ? 'maybe' : 'no';
+}
+
+/** A helper may return its statement, unsent, for the caller's batch. */
+function batchOnPath(path: Path): CallRef['call'] | undefined {
+  const sender = path.findLast(({ unit, call }) => call.used !== 'returned' || unit.function(call.function)?.async === true);
+  return sender && batchAround(sender);
 }
 
 /** The transactions that are open at both calls, whether or not those take part. A helper opens a new one each time that it is called. */

@@ -20,7 +20,7 @@ export function topLevelBodies(program: Program, ref: CallRef, callee: Operation
     const given = { unit: ref.unit, frame: ref.frame, id };
     if (callee.library.category !== 'http' || isBodyArgument(callee, index)) return [given];
     const options = BODY_OPTIONS.flatMap((option) => fieldsNamed(program, ref, given, option));
-    return options.length > 0 ? options : [given];
+    return options.length > 0 || index > 1 ? options : [given];
   });
   const next = (body: Ref): readonly Ref[] => (program.evaluate(body).is === 'object' ? [] : argumentsOfProducingCall(body));
   return search(starts, { next, maxDepth: limits.retries.payload }).visited;

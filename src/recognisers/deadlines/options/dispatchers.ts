@@ -1,7 +1,7 @@
 /** Decides whether the timeout of an undici dispatcher reaches a request: something must install it, and Node must support it. */
 import { dispatcherConflicts, fetchDispatcher, type DispatcherConflict } from '../../../catalog/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
-import { callbackEdgeOf, callersOf, factsOf, functionOf, loadersOf } from '../../../link/callgraph/index.ts';
+import { callbackEdgeOf, callersOf, factsOf, functionOf, loadersOf, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { usesIn, type FileUnit } from '../../../link/ir/index.ts';
 import type { CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
 import { declaredNodeVersion } from '../model/node-runtime.ts';
@@ -17,7 +17,7 @@ export function globalDispatcherOutcome(
   outcome: Outcome,
 ): Outcome {
   if (outcome.kind === 'absent') return outcome;
-  const answers = [isLoaded(program, setter.unit, unit), isCalled(program, setter)];
+  const answers = [isLoaded(program, setter.unit, unit), isCalled(program, functionOf(setter))];
   if (answers.includes('no')) return absentOutcome;
   if (answers.includes('unknown')) return { kind: 'unknown', reason: 'the global dispatcher may not be installed in this process' };
   if (target.global !== undefined) return unsupportedOutcome(program, setter.unit, ({ effect }) => effect === 'ignored') ?? outcome;
@@ -45,10 +45,9 @@ function unsupportedOutcome(program: Program, unit: FileUnit, matters: (conflict
   return undefined;
 }
 
-/** Whether anything calls the function around the setter. A framework may call methods, and the exports of a start-up module. */
-function isCalled(program: Program, setter: CallRef): Answer {
-  const { unit } = setter;
-  const fn = functionOf(setter);
+/** Whether anything calls the function that sets a default. A framework may call methods, and the exports of a start-up module. */
+export function isCalled(program: Program, fn: FunctionRef): Answer {
+  const { unit } = fn;
   const facts = factsOf(fn);
   if (facts === undefined || facts.kind === 'module' || callbackEdgeOf(fn) !== undefined || callersOf(program, fn).length > 0) return 'yes';
   const isExported = unit.facts.exports.some((entry) => 'value' in entry && entry.value === facts.value);

@@ -3,7 +3,7 @@ import { loadedWith, loadersOf } from '../../../link/callgraph/index.ts';
 import { FRAMEWORK_HOOK, isTestOrMockPath, LAUNCH_FILE, MAIN_MODULE } from '../../../link/heuristics/index.ts';
 import type { FileUnit } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
-import type { Program } from '../../../link/values/index.ts';
+import { filesMentioning, textOfFile, type Program } from '../../../link/values/index.ts';
 import { readFileInDirectory } from '../model/node-runtime.ts';
 
 export type Answer = 'yes' | 'no' | 'unknown';
@@ -32,8 +32,24 @@ const loaderOf = defineQuery((program: Program, module: FileUnit): 'preload' | '
   if (loaders.some((loader) => isStartUpModule(program, loader))) return 'main';
   if (loaders.some((loader) => isLaunched(program, loader))) return 'command';
   const isNamed = words.some((word) => /[./]/.test(word) && moduleName(word) === moduleName(module.path));
-  return loaders.length > 1 || isNamed ? 'unknown' : 'none';
+  return loaders.length > 1 || isNamed || mayBeLoadedByName(program, module) ? 'unknown' : 'none';
 });
+
+const COMPUTED_LOAD = /autoload|\b(?:require|import)\((?!['"][^'"]*['"]\))/i;
+
+/** Code that loads modules by a computed path, or a script such as `bin/www` that is not parsed, names the module or its folder. */
+function mayBeLoadedByName(program: Program, { path }: FileUnit): boolean {
+  const directory = program.binder.packageOf(path);
+  const scripts = launchWords(program, directory).flatMap((word) => /\bbin\/\w+$/.exec(word) ?? []);
+  const texts = [
+    ...filesMentioning(program, COMPUTED_LOAD)
+      .map((file) => textOfFile(program, file) ?? '')
+      .filter((text) => COMPUTED_LOAD.test(text)),
+    ...scripts.map((script) => readFileInDirectory(program, directory, script) ?? ''),
+  ];
+  const names = [moduleName(path), path.split('/').at(-2)];
+  return texts.some((text) => text.match(/(?<=['"`/])[\w-]+/g)?.some((word) => names.includes(word)));
+}
 
 /** The modules that load this one, and that only tests import. */
 const rootsOf = defineQuery((program: Program, unit: FileUnit): readonly FileUnit[] => {

@@ -8,10 +8,10 @@ import {
   expectsDuplicates,
   hasFreshTarget,
   insertedColumns,
-  isClaimedApart,
   isOnCompletionRecord,
   pathOf,
   runsInAttempt,
+  separateClaimOf,
   sideEffectsOfFunction,
   withPipelined,
 } from '../../../models/side-effects/index.ts';
@@ -27,7 +27,7 @@ export function effectAfterChecks(
   const found = writeAlong(program, path, attempt);
   const check = found === undefined ? 'none' : duplicateCheckOf(program, found.write, found.work, attempt);
   if (found !== undefined && check === 'stops') {
-    return isClaimedApart(program, found.write, found.work, attempt)
+    return separateClaimOf(program, found.write, found.work, attempt) !== undefined
       ? { effect: 'write', doubt: 'checked', unsafeAt: 'claim' }
       : { effect: 'idempotent' };
   }
@@ -48,7 +48,7 @@ export function followsBrokenClaim(program: Program, path: readonly CallRef[], a
 /** Whether an insert only shares the handler of duplicate key errors with its claim, which commits separately. */
 export function sharesOnlyHandler(program: Program, ref: CallRef, path: readonly CallRef[], attempt: Attempt): boolean {
   const found = expectsDuplicates(ref) ? writeAlong(program, path, attempt) : undefined;
-  return found !== undefined && isClaimedApart(program, found.write, found.work, attempt);
+  return found !== undefined && separateClaimOf(program, found.write, found.work, attempt) !== undefined;
 }
 
 interface WriteInAttempt {

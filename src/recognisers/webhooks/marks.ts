@@ -1,0 +1,115 @@
+/** A mark is the row or key by which a handler recognises a delivery that it has seen. */
+import {
+  BOOKKEEPING_NOUN,
+  DEDUPLICATION_NAME,
+  EVENT_RECORD,
+  MARKING_COMMAND,
+  PROGRESS_COLUMN,
+  TEMPORARY_KEY_WORD,
+  tokenise,
+} from '../../link/heuristics/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
+import { tableKey } from '../../link/sql/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import {
+  acceptsDuplicate,
+  areDisjointKeys,
+  commitsApart,
+  expectsDuplicates,
+  functionNames,
+  hasFreshTarget,
+  insertedColumns,
+  isClaim,
+  isRejectedAsDuplicate,
+  isResultUsed,
+  isWrite,
+  recordStops,
+  runsOnFailure,
+  separateClaimOf,
+  type SideEffect,
+} from '../../models/side-effects/index.ts';
+import { guardOfValue } from './atomic-guard.ts';
+import { valueMovedAt } from './moved-value.ts';
+import { inStage, isEventRecord, isInCache, isInStore, isQueued, runsBefore, sharesTable, type Step } from './work.ts';
+
+/** The mark that keeps a redelivery from this write, if it commits apart from it. A failure of the write then leaves the mark. */
+export function markApartFrom(program: Program, write: Step, steps: readonly Step[]): Step | undefined {
+  const isApart = (mark: Step): boolean => mark !== write && commitsApart(program, mark, write);
+  const named = marksAmong(program, steps).find(
+    (mark) => runsBefore(mark, write) && !isOnMark(write, mark) && isApart(mark) && stopsAlone(program, mark, write, steps),
+  );
+  if (named !== undefined) return named;
+  const claim = claimOfAddition(program, write, steps);
+  return claim !== undefined && isApart(claim) ? claim : undefined;
+}
+
+/** Before a write that adds something, any claim serves as a mark, such as a payment's row or an order's status. */
+export function claimOfAddition(program: Program, write: Step, steps: readonly Step[]): Step | undefined {
+  if (valueMovedAt(program, write, false) !== undefined) {
+    const guard = guardOfValue(program, write, steps);
+    if (guard.kind === 'atomic') return guard.claim;
+  }
+  const claim = separateClaimOf(program, write, { effects: inStage(steps, write.stage), complete: false }, write.attempt);
+  return steps.find((step) => step === claim);
+}
+
+/** The writes that add a row or key whose name says that it records deliveries. */
+export const marksAmong = defineQuery((program: Program, steps: readonly Step[]): readonly Step[] =>
+  steps.filter(
+    (step) =>
+      isWrite(step.effect) &&
+      !runsOnFailure(step) &&
+      (isInCache(step) ? isMarkKey(step) : isMarkRow(step)) &&
+      !hasFreshTarget(program, step.effect, step.attempt),
+  ),
+);
+
+function isMarkRow(step: Step): boolean {
+  const { operation, statement, callee, resource } = step.effect;
+  const adds = operation === 'insert' || statement.verb === 'insert' || ['upsert', 'set', 'findOrCreate'].includes(callee.name);
+  // A row of `webhooks` is a subscription.
+  return adds && !isQueued(step) && isEventRecord(step) && tableKey(resource.table ?? '') !== 'webhook';
+}
+
+function isMarkKey(step: Step): boolean {
+  const { resource, callee } = step.effect;
+  const key = resource.key?.pattern ?? '';
+  const isNamed = EVENT_RECORD.test(key) || [key, ...functionNames(step)].some((name) => DEDUPLICATION_NAME.test(name ?? ''));
+  return isNamed && MARKING_COMMAND.test(callee.name) && !tokenise(key).some((word) => TEMPORARY_KEY_WORD.test(word));
+}
+
+/** Whether the step may read or change the mark's row or key. */
+export function isOnMark(step: Step, mark: Step): boolean {
+  if (isInCache(step) !== isInCache(mark) || !isInStore(step)) return false;
+  if (!isInCache(mark)) return sharesTable(step, mark) && (isEventRecord(step) || step.effect.operation === 'delete');
+  const [a, b] = [step.effect.resource.key, mark.effect.resource.key];
+  return a === undefined || b === undefined || !areDisjointKeys(a, b);
+}
+
+/** The mark's existence stops a redelivery, whatever its status says. */
+export function stopsAlone(program: Program, mark: Step, write: Step, steps: readonly Step[]): boolean {
+  const { effect } = mark;
+  const lookups = steps.filter((step) => step.effect.operation === 'read' && isOnMark(step, mark) && runsBefore(step, mark));
+  if (lookups.length > 0)
+    return lookups.some((lookup) => !selectsByProgress(lookup.effect) && recordStops(program, lookup, write) === 'yes');
+  // An upsert may take over a row that has failed.
+  if (/\bdo\s+update\b/i.test(effect.statement.sql ?? '') || acceptsDuplicate(program, effect)) return false;
+  const rejects = isInCache(mark) ? 'no' : isRejectedAsDuplicate(program, effect);
+  const isUnique =
+    rejects === 'yes' ||
+    isClaim(program, effect) ||
+    (rejects === 'maybe' && mark.path.some((ref) => expectsDuplicates(ref) || isResultUsed(program, ref)));
+  return isUnique && recordStops(program, mark, write) === 'yes';
+}
+
+export function selectsByProgress({ statement, filter }: SideEffect): boolean {
+  return [...statement.condition.map(({ name }) => name), ...filter.map(({ column }) => column)].some((name) => PROGRESS_COLUMN.test(name));
+}
+
+/** Whether the event could be handled again from this write. An id with its type, status and time is not enough. */
+export function mayKeepEvent(program: Program, step: Step): boolean {
+  if (isQueued(step)) return true;
+  if (isInCache(step) || !isEventRecord(step)) return false;
+  const columns = insertedColumns(program, step.effect);
+  return columns.length === 0 || columns.some(({ name }) => !BOOKKEEPING_NOUN.test(tokenise(name).at(-1) ?? ''));
+}
