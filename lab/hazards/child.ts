@@ -1,12 +1,15 @@
 // One process of a scenario. It imports the example named by its argument, then runs the parent's commands.
-import { createServer, type RequestListener } from 'node:http';
+import http, { createServer, type ClientRequest, type RequestListener } from 'node:http';
 import { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import { portOf } from '../servers/listen.ts';
 import { deliver } from './stripe.ts';
 
+export type RequestFault = 'none' | 'refused' | 'timeout';
+
 export type Command =
+  | { readonly kind: 'fail-requests'; readonly faults: readonly RequestFault[] }
   | { readonly kind: 'call' | 'attempt' | 'begin' | 'call-and-stall'; readonly name: string; readonly args: readonly unknown[] }
   | { readonly kind: 'skew-clock'; readonly ms: number }
   | { readonly kind: 'stall-on-response'; readonly containing: string }
@@ -52,6 +55,9 @@ function run(command: Command): unknown {
     case 'stall-on-response':
       stallOnResponse(command.containing);
       return undefined;
+    case 'fail-requests':
+      for (const fault of command.faults.toReversed()) failNextRequest(fault);
+      return undefined;
     case 'listen':
       return portOf(createServer(example.app));
     case 'tick':
@@ -70,6 +76,18 @@ async function receivePayment(): Promise<void> {
   const answer = await deliver(await portOf(server));
   server.close();
   if (answer !== 'status 200') throw new Error(`the webhook gave ${answer}`);
+}
+
+/** A refusal is injected, because another process could take a closed port. A timeout fires as soon as the request is sent. */
+function failNextRequest(fault: RequestFault): void {
+  const later = http.request;
+  http.request = (...args: unknown[]): ClientRequest => {
+    http.request = later;
+    const request = new http.ClientRequest(...(args as ConstructorParameters<typeof ClientRequest>));
+    if (fault === 'refused') request.destroy(Object.assign(new Error('connect ECONNREFUSED'), { code: 'ECONNREFUSED' }));
+    if (fault === 'timeout') request.once('finish', () => request.setTimeout(1));
+    return request;
+  };
 }
 
 /** Stops the process once, until `SIGCONT`, while it handles a response. Like a long garbage collection, this lets no timer run first. */

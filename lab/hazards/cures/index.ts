@@ -5,6 +5,7 @@ import { jobPayment, keyForPeriod } from './job-payment.ts';
 import { jobTable } from './job-table.ts';
 import { lateFinish } from './late-finish.ts';
 import { leases } from './leases.ts';
+import { lostReply } from './lost-reply.ts';
 import { marks } from './marks.ts';
 import { paging } from './paging.ts';
 import { payments } from './payments.ts';
@@ -27,4 +28,5 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   'job-table': jobTable,
   'job-payment': jobPayment,
   'key-for-period': keyForPeriod,
+  'lost-reply': lostReply,
 };

@@ -1,4 +1,5 @@
 /** A process that can be paused or killed after any step: a statement, a Redis or MongoDB command, a POST, or a lookup of transfers. */
+import type { RequestFault } from '../child.ts';
 import { startProxy, type Gate, type Held } from '../proxy.ts';
 import { startCompiled, type ExampleProcess, type Ports } from '../service.ts';
 import { mongodbUrl } from '../stores.ts';
@@ -18,9 +19,11 @@ export interface Replica {
   readonly use: (variant: { readonly file: string; readonly name: string }) => Promise<void>;
   /** Calls the variant, or another export. An error fails the scenario. */
   readonly call: (args: Arguments, name?: string) => Promise<unknown>;
-  readonly attempt: (args: Arguments) => Promise<boolean>;
+  readonly attempt: (args: Arguments, name?: string) => Promise<boolean>;
   /** Calls the variant, and pauses it once that many steps have taken effect. */
-  readonly begin: (args: Arguments, steps: number, step?: RegExp) => Call;
+  readonly begin: (args: Arguments, steps: number, step?: RegExp, name?: string) => Call;
+  /** Gives the next HTTP requests of the running process one fault each. */
+  readonly failRequests: (faults: readonly RequestFault[]) => Promise<unknown>;
   /** Moves `Date.now()` of the running process. */
   readonly shiftClock: (ms: number) => Promise<unknown>;
   /** Sends `SIGKILL`. The next call starts a new process. */
@@ -51,7 +54,7 @@ export async function createReplica(ports: Ports, providerPort: number): Promise
   let variant = '';
   let running: Promise<ExampleProcess> | undefined;
   const started = (): Promise<ExampleProcess> => (running ??= startCompiled(file, env));
-  const attempt: Replica['attempt'] = async (args) => (await started()).attempt(variant, ...args);
+  const attempt: Replica['attempt'] = async (args, name = variant) => (await started()).attempt(name, ...args);
   const kill = async (): Promise<void> => {
     (await running)?.close();
     running = undefined;
@@ -65,7 +68,8 @@ export async function createReplica(ports: Ports, providerPort: number): Promise
     },
     call: async (args, name = variant) => (await started()).call(name, ...args),
     shiftClock: async (ms) => (await started()).send({ kind: 'skew-clock', ms }),
-    begin: (args, steps, step = STEP) => pauseAfter(gate, steps, step, attempt(args)),
+    begin: (args, steps, step = STEP, name = variant) => pauseAfter(gate, steps, step, attempt(args, name)),
+    failRequests: async (faults) => (await started()).send({ kind: 'fail-requests', faults }),
     close: () => {
       for (const proxy of proxies) proxy.close();
       return kill();

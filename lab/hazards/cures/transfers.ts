@@ -6,6 +6,9 @@ interface Reply {
   readonly json: unknown;
 }
 
+/** What a gateway does with a request that it passes on: no reply, no reply and a delay, a reset, or a status of its own. */
+export type Mishap = 'silence' | 'delay' | 'reset' | 409 | 502;
+
 export interface Transfers {
   /** The parameters of each transfer that moved money. */
   readonly made: Readonly<Record<string, string>>[];
@@ -13,16 +16,29 @@ export interface Transfers {
   readonly keys: Map<unknown, { readonly body: string; readonly reply: Reply }>;
   /** Only a decline keeps the money from moving. */
   fault: 'none' | 'decline' | 'lost reply' | 'status 500';
+  /** One for each of the next POSTs. */
+  readonly mishaps: Mishap[];
+  /** Calling one lets a delayed request arrive. */
+  readonly delayed: (() => unknown)[];
 }
 
 export function noTransfers(): Transfers {
-  return { made: [], keys: new Map(), fault: 'none' };
+  return { made: [], keys: new Map(), fault: 'none', mishaps: [], delayed: [] };
 }
 
 /** Lists or creates transfers. */
 export function serveTransfers(transfers: Transfers, request: IncomingMessage, body: string, response: ServerResponse): void {
   const isList = request.method === 'GET';
-  const reply = isList ? list(transfers, request.url ?? '') : createOnce(transfers, request.headers['idempotency-key'] ?? Symbol(), body);
+  const arrive = (): Reply => createOnce(transfers, request.headers['idempotency-key'] ?? Symbol(), body);
+  const mishap = isList ? undefined : transfers.mishaps.shift();
+  if (mishap !== undefined) {
+    if (mishap === 'delay') transfers.delayed.push(arrive);
+    else arrive();
+    if (mishap === 'reset') response.destroy();
+    if (typeof mishap === 'number') response.writeHead(mishap).end(JSON.stringify({ error: { type: 'api_error' } }));
+    return;
+  }
+  const reply = isList ? list(transfers, request.url ?? '') : arrive();
   if (!isList && transfers.fault === 'lost reply') {
     response.destroy();
     return;
