@@ -23,6 +23,15 @@ export const riskKinds = {
     consequence: 'A repeated request charges or pays twice.',
     fix: cures.idempotencyKey.fix,
   },
+  'refund-after-lost-reply': {
+    title: 'Money is given back although the provider may have paid',
+    family: 'payments',
+    impact: 'money',
+    severity: 'high',
+    rules: ['no-swallowed-remote-error/refunded'],
+    consequence: 'After a lost reply, the user keeps both the payment and the refund.',
+    fix: cures.refundOnDecline.fix,
+  },
   'early-ack': {
     title: 'Work is acknowledged although it can still fail',
     family: 'acknowledging',

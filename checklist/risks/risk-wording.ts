@@ -54,6 +54,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-unbounded-read': 'reads from {peer} with no limit on the result',
   'no-wall-clock-duration': 'measures a time limit with the wall clock',
   'no-wall-clock-id': 'builds an identifier from the current time',
+  'no-swallowed-remote-error/refunded': 'gives a balance back on any failure of a payment',
   'no-wall-clock-id/ownRow': 'uses a timestamp to tell whether it wrote a row',
   'no-wall-clock-lease': 'decides who owns a lease by its own clock',
   'no-wall-clock-ordering': 'decides what is newer by {subject}, which comes from the clocks of different processes',

@@ -1,3 +1,4 @@
+import { overlaps } from '../../rules/shared/core/overlaps.ts';
 import type { ListedPlace } from '../../src/recognisers/index.ts';
 import { labelled } from '../model/labelled-lines.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
@@ -23,7 +24,11 @@ export function inventoryField(rows: readonly ListedRow[]): readonly InventoryRo
   return rows.flatMap(({ kind, text, at, also }) => (isInventoryKind(kind) ? { kind, text, at, also } : []));
 }
 
-function isRepeat({ kind, location }: ListedPlace, rows: readonly ListedPlace[], findings: Reviewed['findings']): boolean {
+function isRepeat({ kind, location, also }: ListedPlace, rows: readonly ListedPlace[], findings: Reviewed['findings']): boolean {
+  if (kind === 'write-on-failure') {
+    const cited = findings.filter(({ messageId }) => messageId === 'refunded').flatMap((finding) => [finding, ...finding.related]);
+    return cited.some((one) => [location, ...also].some((own) => overlaps(own, one.location)));
+  }
   if (isInventoryKind(kind)) return false;
   const stated = [
     ...findings.filter(({ rule }) => STATED_BY[kind].includes(rule)).map((finding) => finding.location),

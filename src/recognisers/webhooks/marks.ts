@@ -1,19 +1,24 @@
 /** A mark is the row or key by which a handler recognises a delivery that it has seen. */
+import { sourcesOf } from '../../link/dataflow/index.ts';
 import {
   BOOKKEEPING_NOUN,
   DEDUPLICATION_NAME,
+  DELIVERY_ID,
   EVENT_RECORD,
+  IN_PROGRESS_STATE,
   MARKING_COMMAND,
   PROGRESS_COLUMN,
   TEMPORARY_KEY_WORD,
   tokenise,
 } from '../../link/heuristics/index.ts';
+import { OPERATOR } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { tableKey } from '../../link/sql/index.ts';
-import type { Program } from '../../link/values/index.ts';
+import { valueName, type Program, type Ref } from '../../link/values/index.ts';
 import {
   acceptsDuplicate,
   areDisjointKeys,
+  argumentsAt,
   commitsApart,
   expectsDuplicates,
   functionNames,
@@ -23,6 +28,7 @@ import {
   isRejectedAsDuplicate,
   isResultUsed,
   isWrite,
+  normaliseColumnName,
   recordStops,
   runsOnFailure,
   separateClaimOf,
@@ -75,7 +81,13 @@ function isMarkKey(step: Step): boolean {
   const { resource, callee } = step.effect;
   const key = resource.key?.pattern ?? '';
   const isNamed = EVENT_RECORD.test(key) || [key, ...functionNames(step)].some((name) => DEDUPLICATION_NAME.test(name ?? ''));
-  return isNamed && MARKING_COMMAND.test(callee.name) && !tokenise(key).some((word) => TEMPORARY_KEY_WORD.test(word));
+  const hasEventId = ({ unit, id }: Ref): boolean =>
+    sourcesOf(unit, id, { edges: OPERATOR }).ids.some((part) => DELIVERY_ID.test(valueName(unit, part)));
+  return (
+    (isNamed || argumentsAt(step.effect.ref).slice(0, 1).some(hasEventId)) &&
+    MARKING_COMMAND.test(callee.name) &&
+    !tokenise(key).some((word) => TEMPORARY_KEY_WORD.test(word))
+  );
 }
 
 /** Whether the step may read or change the mark's row or key. */
@@ -89,9 +101,20 @@ export function isOnMark(step: Step, mark: Step): boolean {
 /** The mark's existence stops a redelivery, whatever its status says. */
 export function stopsAlone(program: Program, mark: Step, write: Step, steps: readonly Step[]): boolean {
   const { effect } = mark;
-  const lookups = steps.filter((step) => step.effect.operation === 'read' && isOnMark(step, mark) && runsBefore(step, mark));
-  if (lookups.length > 0)
-    return lookups.some((lookup) => !selectsByProgress(lookup.effect) && recordStops(program, lookup, write) === 'yes');
+  // The branch for a duplicate may do the same work, if the row is unfinished.
+  const isSameWrite = (other: SideEffect): boolean =>
+    other.ref.call === write.effect.ref.call && other.statement.sql === write.effect.statement.sql;
+  const stops = (check: Step): boolean =>
+    steps
+      .filter((step) => step === write || (isSameWrite(step.effect) && runsBefore(check, step)))
+      .every((step) => recordStops(program, check, step) === 'yes');
+  const hasKey = ({ effect: { resource } }: Step): boolean => !isInCache(mark) || resource.key?.pattern === effect.resource.key?.pattern;
+  const lookups = steps.filter(
+    (step) => step.effect.operation === 'read' && isOnMark(step, mark) && hasKey(step) && runsBefore(step, mark),
+  );
+  const findsNewMark = (lookup: Step): boolean =>
+    progressTests(lookup.effect, mark, steps).every((column) => startsAsSelected(program, mark, lookup, column));
+  if (lookups.length > 0) return lookups.some((lookup) => findsNewMark(lookup) && stops(lookup));
   // An upsert may take over a row that has failed.
   if (/\bdo\s+update\b/i.test(effect.statement.sql ?? '') || acceptsDuplicate(program, effect)) return false;
   const rejects = isInCache(mark) ? 'no' : isRejectedAsDuplicate(program, effect);
@@ -99,11 +122,31 @@ export function stopsAlone(program: Program, mark: Step, write: Step, steps: rea
     rejects === 'yes' ||
     isClaim(program, effect) ||
     (rejects === 'maybe' && mark.path.some((ref) => expectsDuplicates(ref) || isResultUsed(program, ref)));
-  return isUnique && recordStops(program, mark, write) === 'yes';
+  return isUnique && stops(mark);
 }
 
-export function selectsByProgress({ statement, filter }: SideEffect): boolean {
-  return [...statement.condition.map(({ name }) => name), ...filter.map(({ column }) => column)].some((name) => PROGRESS_COLUMN.test(name));
+/** The columns in a query's filter that tell finished rows from the others: by their name, or because the handler updates them. */
+export function progressTests({ statement, filter }: SideEffect, mark: Step, steps: readonly Step[]): readonly string[] {
+  const updated = steps
+    .filter((step) => step.effect.operation === 'overwrite' && runsBefore(mark, step) && isOnMark(step, mark))
+    .flatMap(({ effect }) => effect.assignments);
+  return [...statement.condition.map(({ name }) => normaliseColumnName(name)), ...filter.map(({ column }) => column)].filter(
+    (name) => PROGRESS_COLUMN.test(name) || updated.some(({ column }) => normaliseColumnName(column) === name),
+  );
+}
+
+/** The row is inserted as `processed`, which is what the lookup asks for. */
+function startsAsSelected(program: Program, mark: Step, lookup: Step, column: string): boolean {
+  const inserted = insertedColumns(program, mark.effect).find(({ name }) => normaliseColumnName(name) === column);
+  const value = inserted?.value && program.evaluate(inserted.value);
+  const state = value?.is === 'constant' ? value.value : /^'(\w+)'$/.exec(inserted?.expression ?? '')?.[1];
+  const isKept = state !== undefined && !IN_PROGRESS_STATE.test(String(state));
+  return (
+    isKept &&
+    lookup.effect.filter.some(
+      (test) => test.column === column && test.operator === '=' && test.constants?.length === 1 && test.constants[0] === state,
+    )
+  );
 }
 
 /** Whether the event could be handled again from this write. An id with its type, status and time is not enough. */

@@ -14,11 +14,13 @@ const hook = (body: string, rest = '') => `${HEAD}express().post('/stripe', asyn
 ${rest}`;
 const row = (columns = '(id) VALUES ($1)') =>
   `const mark = await db.query('INSERT INTO handled_events ${columns} ON CONFLICT DO NOTHING', [event.id, event]); if (!mark.rowCount) return;`;
-const key = (seconds: number) => `if (!(await redis.set('seen:' + event.id, '1', 'EX', ${seconds}, 'NX'))) return;`;
+const key = (seconds: number | string) => `if (!(await redis.set('seen:' + event.id, '1', 'EX', ${seconds}, 'NX'))) return;`;
 const CREDIT = "await db.query('UPDATE wallets SET balance = balance + $1 WHERE id = $2', [event.amount, event.user]);";
 const NOTICE = "await db.query('INSERT INTO notifications (user_id) VALUES ($1)', [event.user]);";
 const INBOX = row('(id, payload) VALUES ($1, $2)');
 const SWEEP = `setInterval(async () => replay(await db.query("SELECT * FROM handled_events WHERE status = 'new'")), 60000);`;
+const inTransaction = (work: string) =>
+  `const tx = await db.connect(); await tx.query('BEGIN'); ${work.replaceAll('db.', 'tx.')} await tx.query('COMMIT');`;
 const onFailure = (reaction: string) => `try { ${CREDIT} } catch (error) { ${reaction} }`;
 
 it.each([
@@ -26,6 +28,23 @@ it.each([
   ['a notice alone', hook(row() + NOTICE), ['low']],
   ['a key that lasts a day', hook(key(86_400) + CREDIT), ['high']],
   ['a key that lasts a minute', hook(key(60) + CREDIT), []],
+  ['a key of unknown length', hook(key('process.env.LEASE') + CREDIT), []],
+  ["a key that only has the event's id", hook(key(86_400).replace('seen:', 'stripe:') + CREDIT), ['high']],
+  ['a job that is queued before its commit', hook(inTransaction(`${row()} await new Queue('work').add('ship', event);`)), []],
+  ['a notice after the cure', hook(inTransaction(row() + CREDIT) + NOTICE), []],
+  [
+    'a deletion of old marks',
+    hook(`${row()}${CREDIT} await db.query('DELETE FROM handled_events WHERE seen_at < $1', [cutOff]);`),
+    ['high'],
+  ],
+  [
+    'a duplicate that finishes the work',
+    hook(
+      `${row().replace('return;', '{ if (await isOpen(event)) await credit(event); return; }')} await credit(event);`,
+      `async function credit(event) { ${CREDIT} }`,
+    ),
+    [],
+  ],
   ['an inbox that is swept', hook(INBOX + CREDIT, SWEEP), []],
   ['an inbox that nothing reads', hook(INBOX + CREDIT), ['high']],
   ['a sweep of rows that have only an id', hook(row() + CREDIT, SWEEP), ['high']],

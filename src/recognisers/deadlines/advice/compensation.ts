@@ -3,8 +3,8 @@ import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
 import { COMPENSATING_CALL } from '../../../link/heuristics/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
-import { sideEffectsOfCalls } from '../../../models/side-effects/index.ts';
-import { followFailure, type FailureFlow } from '../../errors/index.ts';
+import { sideEffectsOfCalls, type ReachedEffect } from '../../../models/side-effects/index.ts';
+import { followFailure, isCompensation, type FailureFlow } from '../../errors/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const UNRESOLVED: Hazard = { unmet: 'known-reaction', isGuess: true };
@@ -28,17 +28,21 @@ export function compensationOf(program: Program, request: CallRef): Hazard | und
   return guess;
 }
 
-/** A write of the failure handling, other than resending the request. An unresolved handler or awaited call gives a guess. */
+/** A write of the failure handling that undoes something. Any other write, unresolved handler or awaited call gives a guess. */
 function writeInReaction(program: Program, { steps, handlers, isComplete }: FailureFlow, request: CallRef): Hazard | undefined {
   const reactions = steps.flatMap(({ unit, frame, node, isReaction, isFollowed }) =>
     isReaction && !isFollowed && node.kind === 'call' ? [{ unit, frame, call: node }] : [],
   );
+  const writesOf = (reaction: CallRef): readonly ReachedEffect[] =>
+    sideEffectsOfCalls(program, [reaction]).effects.filter(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call);
+  const writing = reactions.map((reaction) => ({ reaction, writes: writesOf(reaction) }));
   // An unresolved call that is not awaited, such as `wallet.refund(id)`, can be recognised as a write only by its name.
-  const write = reactions.find(
-    (reaction) =>
-      COMPENSATING_CALL.test(reaction.unit.callName(reaction.call)) ||
-      sideEffectsOfCalls(program, [reaction]).effects.some(({ effect }) => effect.operation !== 'read' && effect.ref.call !== request.call),
-  );
+  const write = writing.find(({ reaction, writes }) =>
+    writes.length === 0
+      ? COMPENSATING_CALL.test(reaction.unit.callName(reaction.call))
+      : writes.some((one) => isCompensation(program, one, reaction)),
+  )?.reaction;
   if (write !== undefined) return hazardAt('no-compensation', write.unit, write.call.span, `\`${calleeText(write.unit, write.call)}\``);
+  if (writing.some(({ writes }) => writes.length > 0)) return UNRESOLVED;
   return (!isComplete && handlers.length > 0) || !sideEffectsOfCalls(program, reactions).complete ? UNRESOLVED : undefined;
 }

@@ -87,7 +87,7 @@ export function ttlSentBy(program: Program, ref: CallRef): Ttl {
 }
 
 /** `setex(key, 60, 1)`, `psetex(key, 60_000, 1)`, `set(key, 1, 'EX', 60)`. */
-function ttlOfSetCommand(program: Program, ref: CallRef): Ttl {
+export function ttlOfSetCommand(program: Program, ref: CallRef): Ttl {
   const [, duration] = argumentsFrom(program, ref, 0);
   const [, prefix] = SETEX_COMMAND.exec(ref.unit.callName(ref.call)) ?? [];
   const isSetex = prefix !== undefined && callees(program, ref).every(({ is }) => is === 'operation');

@@ -1,0 +1,69 @@
+/** fixtures/cases/refunds has the plain forms. */
+import { expect, it } from 'vitest';
+import { judgedBy } from '../../support/outcome.ts';
+import { fallacies } from '../../support/real-cli.ts';
+
+const RULE = 'no-swallowed-remote-error';
+const PAY = "await axios.post('https://api.paystack.co/transfer', { amount });";
+const REFUND = 'await db.wallet.update({ where: { id }, data: { balance: { increment: amount } } });';
+const status = (state: string) => `await db.withdrawal.update({ where: { id }, data: { status: '${state}' } });`;
+const service = (reaction: string, attempt = PAY, helpers = '') => `import axios from 'axios'; import express from 'express';
+import { PrismaClient } from '@prisma/client';
+const db = new PrismaClient();
+${helpers}
+express().post('/withdraw', async (req, res) => {
+  const { id, amount } = req.body;
+  let flag = false;
+  await db.wallet.update({ where: { id }, data: { balance: { decrement: amount } } });
+  try {
+    ${attempt}
+  } catch (error) {
+    console.error(error);
+    ${reaction}
+  }
+  res.end();
+}).listen(80);`;
+const viaHelper = (body: string) =>
+  service('await settle(error, id, amount);', PAY, `async function settle(error, id, amount) { ${body} }`);
+const viaClient = (body: string) =>
+  service(REFUND, 'await send(amount);', `async function send(amount) { try { ${PAY} } catch (error) { ${body} } }`);
+
+it.each([
+  ['two refunds', 1, service(REFUND + REFUND)],
+  ['a flag that says that it debited', 1, service(`if (flag) ${REFUND}`, `flag = true; ${PAY}`)],
+  ['a flag that says that it sent', 0, service(`if (!flag) ${REFUND}`, `flag = true; ${PAY}`)],
+  ['a test of the error that only chooses a text', 1, service(`res.send(error instanceof Error ? error.message : ''); ${REFUND}`)],
+  ['a nested test of the error', 0, service(`if (id) { if (!error.response) return; } ${REFUND}`)],
+  ['a helper that only logs the error', 1, viaHelper(`console.log(error); if (amount <= 0) return; ${REFUND}`)],
+  ['a helper that tests it', 0, viaHelper(`if (error.code === 'declined') ${REFUND}`)],
+  ['an assertion', 0, service(`declined(error); ${REFUND}`, PAY, 'function declined(error) { if (!error.response) throw error; }')],
+  ['an unknown check', 0, service(`if (await ledger.wasDeclined(id)) ${REFUND}`)],
+  ['a client that wraps every error', 1, viaClient("if (error.response) throw new Error('refused'); throw error;")],
+  ['a client that throws only for a refusal', 0, viaClient("if (error.response) throw error; console.warn(error); return 'pending';")],
+  ['a fee for the failure', 0, service(REFUND.replace('increment', 'decrement'))],
+])('%s gives %i findings', async (_, count, code) => {
+  expect((await judgedBy(RULE, code)).findings.filter(({ messageId }) => messageId === 'refunded')).toHaveLength(count);
+});
+
+async function reviewOf(code: string) {
+  const { root } = await judgedBy(RULE, code);
+  const review = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  return { ...review, places: review.inventory.filter(({ kind }) => kind === 'write-on-failure') };
+}
+
+it('is a high finding with no edit, which leads the review under its own title and replaces the place', async () => {
+  const { findings, pageProblems, places } = await reviewOf(service(status('failed') + REFUND));
+  const refund = findings.find(({ messageId }) => messageId === 'refunded');
+  expect(refund).toMatchObject({ severity: 'high', rank: 1 });
+  expect(refund.suggestion ?? refund.unsafeSuggestion).toBeUndefined();
+  expect(pageProblems[0].id).toBe('refund-after-lost-reply');
+  expect(places).toEqual([]);
+});
+
+it.each([
+  ['pending', '', 0],
+  ['failed', '', 1],
+  ['pending', status('sending'), 1],
+])('the status %s after "%s" gives %i places', async (state, claim, count) => {
+  expect((await reviewOf(service(status(state), claim + PAY))).places).toHaveLength(count);
+});
