@@ -37,12 +37,19 @@ function isRepeat({ kind, location, also }: ListedPlace, rows: readonly ListedPl
   return stated.some(({ path, start }) => path === location.path && start.line >= location.start.line && start.line <= location.end.line);
 }
 
-/** The rows in the code under review, in their order. They are numbered first, so the review of one service has the same ids. */
-export function inventoryRows(run: ReviewRun | undefined, { includes, findings }: Reviewed): readonly ListedRow[] {
+/**
+ * The rows in the code under review, in their order. They are numbered first, so the review of one service has the same ids.
+ * A row that a finding states stays only if it is `answered`, so that the answer stays in sight.
+ */
+export function inventoryRows(
+  run: ReviewRun | undefined,
+  { includes, findings }: Reviewed,
+  answered: readonly string[] = [],
+): readonly ListedRow[] {
   const listed = (run?.inventory?.() ?? []).map((row) => ({ ...row, at: placeOf(row.location) }));
   return withPlaceIds(listed, ({ kind, location }) => [kind, run?.anchorOf?.(location)])
     .filter(includes)
-    .filter((row) => !isRepeat(row, listed, findings))
+    .filter((row) => answered.includes(row.id) || !isRepeat(row, listed, findings))
     .map(({ id, kind, stakes, text, at, also, parts, cause }) => ({
       id,
       kind,

@@ -31,7 +31,7 @@ export function formerHotspots(
   citations: Citations,
 ): readonly FormerHotspot[] {
   const present = new Set(hotspots.map(({ fingerprint }) => fingerprint));
-  const candidates = analysis.findings.filter(({ rule }) => DECIDED.some((kind) => kind.rule === rule));
+  const candidates = analysis.findings.filter((finding) => DECIDED.some((kind) => replaces(finding, kind)));
   const entries = (system?.services ?? []).flatMap((service) => service.entries);
 
   function formerOf(fingerprint: string, { places = [], citations: resolved = [] }: HotspotAnswer): FormerHotspot | undefined {
@@ -79,6 +79,7 @@ export function formerHotspots(
 }
 
 function replaces({ rule, messageId }: Finding, kind: Pick<Hotspot, 'rule' | 'source'>): boolean {
+  if (messageId === 'markedFirst') return kind.source === 'consumer-write';
   return rule === kind.rule && (kind.source !== 'consumer-write' || OF_DELIVERY.has(messageId));
 }
 

@@ -22,14 +22,18 @@ import {
   type SideEffect,
 } from '../../models/side-effects/index.ts';
 
-/**
- * A row, a payment, or a call that is named for undoing. A log row, a message, a released lock or a note that the outcome is open is none.
- * `site` is the handler's own call, and `earlier` are the writes before the request.
- */
-export function isCompensation(program: Program, write: ReachedEffect, site: CallRef, earlier: readonly SideEffect[] = []): boolean {
+/** A read, a log row, a message, or a note that the outcome is open. `earlier` are the writes before the request, if they are known. */
+export function undoesNothing(program: Program, write: ReachedEffect, earlier?: readonly SideEffect[]): boolean {
+  return (
+    write.effect.operation === 'read' || ['incidental', 'message'].includes(stakeOf(program, write)) || leavesOpen(write.effect, earlier)
+  );
+}
+
+/** Of the other writes: a row, a payment, or a call that is named for undoing. A released lock is none. `site` is the handler's own call. */
+export function isCompensation(program: Program, write: ReachedEffect, site: CallRef, earlier: readonly SideEffect[]): boolean {
   const { effect } = write;
-  if (effect.operation === 'read' || ['incidental', 'message'].includes(stakeOf(program, write))) return false;
-  if (effect.callee.library.category === 'database' || isPostgrestQuery(effect.callee)) return !leavesOpen(effect, earlier);
+  if (undoesNothing(program, write, earlier)) return false;
+  if (effect.callee.library.category === 'database' || isPostgrestQuery(effect.callee)) return true;
   return (
     isPayment(program, effect) ||
     COMPENSATING_CALL.test(site.unit.callName(site.call)) ||
@@ -44,7 +48,7 @@ export function isNamedAsRefund(program: Program, effect: SideEffect, { unit, ca
 }
 
 /** It stores only a status such as `pending`, or a note. After a claim of the row, `pending` hands it back to be sent again. */
-function leavesOpen(write: SideEffect, earlier: readonly SideEffect[]): boolean {
+function leavesOpen(write: SideEffect, earlier: readonly SideEffect[] | undefined): boolean {
   const statesOf = ({ assignments }: SideEffect): readonly string[] =>
     assignments
       .filter(({ column }) => STATE_SUFFIX.test(column))
@@ -54,5 +58,5 @@ function leavesOpen(write: SideEffect, earlier: readonly SideEffect[]): boolean 
   if (assignments.length === 0 || !assignments.every(({ column }) => isRemark(column) || WRITE_STAMP.test(column))) return false;
   const claims = (other: SideEffect): boolean =>
     other.operation !== 'insert' && namesTableOf(tableNameOf(write), other) && statesOf(other).some((state) => !POLLED_STATE.test(state));
-  return statesOf(write).every((state) => OPEN_OUTCOME.test(state) && !(POLLED_STATE.test(state) && earlier.some(claims)));
+  return statesOf(write).every((state) => OPEN_OUTCOME.test(state) && !(POLLED_STATE.test(state) && (earlier?.some(claims) ?? true)));
 }

@@ -1,10 +1,12 @@
 /** Whether a reaction follows every failure of a request, or something first tells a refusal from a lost reply. */
-import { sourcesOf } from '../../link/dataflow/index.ts';
+import { flowsFrom, sourcesOf } from '../../link/dataflow/index.ts';
+import { STATE_SUFFIX } from '../../link/heuristics/index.ts';
 import {
   argumentIds,
   chainOf,
   conditionsKnownAt,
   contains,
+  CONTENTS,
   EXPRESSION,
   functionAndParents,
   isBefore,
@@ -12,11 +14,18 @@ import {
   nodesIn,
   type ValueId,
 } from '../../link/ir/index.ts';
-import type { CallRef, Program } from '../../link/values/index.ts';
-import { precedes, sideEffectsOfCalls, stakeOf } from '../../models/side-effects/index.ts';
+import type { CallRef, Program, Ref } from '../../link/values/index.ts';
+import {
+  hasSafeToRepeatUrl,
+  passedValue,
+  precedes,
+  sideEffectsOfCalls,
+  stakeOf,
+  type ReachedEffect,
+} from '../../models/side-effects/index.ts';
 import { ANY_ERROR, followFailure, type FailureFlow, type UndecidedTest } from '../errors/index.ts';
 import { isStoreWrite, type Reaction } from './reactions.ts';
-import { pathFromSite, type Step } from './steps.ts';
+import { onlyAsks, pathFromSite, type Step } from './steps.ts';
 
 /** `flow` must be that of `ANY_ERROR`, which decides no test of the error. `steps` are all those of the function. */
 export function followsAnyFailure(program: Program, request: Step, { step, flow }: Reaction, steps: readonly Step[]): boolean {
@@ -51,7 +60,8 @@ function helperRejects({ rethrows }: FailureFlow, { site }: Step): boolean {
 
 function asksProvider(program: Program, other: Step, reaction: Step, { steps }: FailureFlow): boolean {
   if (isStoreWrite(other) || !precedes(other, reaction) || !steps.some(({ node }) => node === other.site.call)) return false;
-  return other.effect.operation === 'read' && !['incidental', 'message'].includes(stakeOf(program, other));
+  const asks = other.effect.operation === 'read' || onlyAsks(program, other) || hasSafeToRepeatUrl(program, other.effect.ref);
+  return asks && !['incidental', 'message'].includes(stakeOf(program, other));
 }
 
 /** The call is in an arm of the test, or after an arm that leaves. */
@@ -63,11 +73,14 @@ function decides({ unit, region }: UndecidedTest, hop: CallRef): boolean {
 }
 
 /** `if (claimed.count === 1)` and `if (user)` say nothing about the provider. */
-function isAboutOwnState(program: Program, { unit, frame, region, readsFailure }: UndecidedTest, request: Step, reaction: Step): boolean {
+function isAboutOwnState(program: Program, undecided: UndecidedTest, request: Step, reaction: Step): boolean {
+  const { unit, frame, region } = undecided;
+  const readsFailure = undecided.readsFailure && (decides(undecided, reaction.site) || passesFailure(request.site, reaction.site));
   const test = region.kind === 'branch' ? region.test : region.subject;
   const { ids } = sourcesOf(unit, test, { edges: EXPRESSION, barrier: (value) => value.kind === 'result' || 'binding' in value });
   return ids.every((id) => {
     const value = unit.value(id);
+    if (isIndirectFlag({ unit, frame, id })) return false;
     if (value?.kind === 'caught' || value?.kind === 'parameter') return !readsFailure;
     if (value !== undefined && 'binding' in value)
       return !readsFailure && unit === request.site.unit && flagAdmits(id, request.site, reaction.site);
@@ -81,8 +94,35 @@ function isAboutOwnState(program: Program, { unit, frame, region, readsFailure }
       program,
       chainOf(program, unit, call).map((one) => ({ unit, frame, call: one })),
     );
-    return effects.length > 0 ? effects.every(isStoreWrite) : !readsFailure && call.used !== 'awaited';
+    return effects.length > 0 ? effects.every((one) => isStoreWrite(one) && !choosesStatus(one)) : !readsFailure && call.used !== 'awaited';
   });
+}
+
+/** A flag that is passed to a helper, or kept in a local object, may say that the request was sent. */
+function isIndirectFlag(ref: Ref): boolean {
+  if (ref.unit.value(ref.id)?.kind === 'object') return true;
+  const passed = passedValue(ref);
+  const value = passed === ref ? undefined : passed.unit.value(passed.id);
+  return value !== undefined && 'binding' in value;
+}
+
+/** `status: isDecline ? 'failed' : 'pending'`. */
+function choosesStatus({ effect }: ReachedEffect): boolean {
+  return effect.assignments.some(
+    ({ column, values }) => STATE_SUFFIX.test(column) && values.some(({ unit, id }) => unit.value(id)?.kind === 'choice'),
+  );
+}
+
+/** A helper can test the failure only if it is given the error, the result, or a variable that may hold either. */
+function passesFailure(request: CallRef, { unit, call }: CallRef): boolean {
+  return flowsFrom(unit, argumentIds(call), {
+    edges: [...EXPRESSION, ...CONTENTS],
+    matches: (value, id) =>
+      value.kind === 'caught' ||
+      'binding' in value ||
+      id === request.call.result ||
+      (value.kind === 'parameter' && value.function === call.function && call.function !== request.call.function),
+  }).found;
 }
 
 /** `debited = true` before the request admits `if (debited)`. `sent = true` there rules out `if (!sent)`. */

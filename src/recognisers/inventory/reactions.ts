@@ -3,7 +3,7 @@ import { flowsFrom } from '../../link/dataflow/index.ts';
 import { READING_FUNCTION } from '../../link/heuristics/index.ts';
 import { contains, endsAfter, EXPRESSION, guardsUpTo, type Guard } from '../../link/ir/index.ts';
 import type { Program } from '../../link/values/index.ts';
-import { functionNames, isNonIdempotent, isPostgrestQuery, runsOnFailure, type ReachedEffect } from '../../models/side-effects/index.ts';
+import { functionNames, isNonIdempotent, isPostgrestQuery, type ReachedEffect } from '../../models/side-effects/index.ts';
 import { followFailure, type FailureFlow, type FailureHandler, type Known } from '../errors/index.ts';
 import type { Host } from './served-code.ts';
 import { onlyAsks, pathFromSite, type Step } from './steps.ts';
@@ -45,9 +45,9 @@ export function reactionsTo(
   });
 }
 
-/** A request that is neither a question nor itself part of a failure's handling. */
+/** A request that is not just a question. */
 export function mayTakeEffect(program: Program, step: Step): boolean {
-  return !runsOnFailure(step) && !isLookup(program, step) && !onlyAsks(program, step);
+  return !isLookup(program, step) && !onlyAsks(program, step);
 }
 
 /** A request behind a function that is named for reading, such as the POST that fetches its token. */

@@ -1,4 +1,6 @@
 /** fixtures/cases/refunds has the plain forms. */
+import { rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { judgedBy } from '../../support/outcome.ts';
 import { fallacies } from '../../support/real-cli.ts';
@@ -40,6 +42,18 @@ it.each([
   ['an unknown check', 0, service(`if (await ledger.wasDeclined(id)) ${REFUND}`)],
   ['a client that wraps every error', 1, viaClient("if (error.response) throw new Error('refused'); throw error;")],
   ['a client that throws only for a refusal', 0, viaClient("if (error.response) throw error; console.warn(error); return 'pending';")],
+  ['a second provider', 1, service(REFUND, `try { await other.send(); } catch { ${PAY} }`)],
+  [
+    'a client that fetches a token, and leaves the payment open',
+    0,
+    service(
+      REFUND,
+      'await payout(amount);',
+      `async function payout(amount) { await axios.post('https://a.test/session'); try { ${PAY} } catch (error) { console.warn(error); } }`,
+    ),
+  ],
+  ['a pending balance', 0, service(REFUND.replace('balance', 'pendingBalance'))],
+  ['a cancellation first', 0, service(`await axios.post('https://api.paystack.co/transfer/cancel', { id }); ${REFUND}`)],
   ['a fee for the failure', 0, service(REFUND.replace('increment', 'decrement'))],
 ])('%s gives %i findings', async (_, count, code) => {
   expect((await judgedBy(RULE, code)).findings.filter(({ messageId }) => messageId === 'refunded')).toHaveLength(count);
@@ -66,4 +80,17 @@ it.each([
   ['pending', status('sending'), 1],
 ])('the status %s after "%s" gives %i places', async (state, claim, count) => {
   expect((await reviewOf(service(status(state), claim + PAY))).places).toHaveLength(count);
+});
+
+it('keeps the answer to the place that it replaces', async () => {
+  const { root } = await judgedBy(RULE, service(REFUND));
+  const settings = path.join(root, 'fallacies.config.json');
+  const review = async () => JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  writeFileSync(settings, JSON.stringify({ rules: { [RULE]: 'off' } }));
+  const [, id] = /"id":"(\w+)","kind":"write-on-failure"/.exec(JSON.stringify(await review()));
+  await fallacies(root, 'answer', id, '--dismiss', 'The provider reverses it.', '--by', 'payments team');
+  rmSync(settings);
+  const { findings, hotspotAnswers } = await review();
+  expect(findings.map(({ messageId }) => messageId)).toContain('refunded');
+  expect(hotspotAnswers).toMatchObject([{ status: 'applied' }]);
 });

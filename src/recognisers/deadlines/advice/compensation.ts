@@ -4,7 +4,7 @@ import { COMPENSATING_CALL } from '../../../link/heuristics/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
 import { sideEffectsOfCalls, type ReachedEffect } from '../../../models/side-effects/index.ts';
-import { followFailure, isCompensation, type FailureFlow } from '../../errors/index.ts';
+import { followFailure, undoesNothing, type FailureFlow } from '../../errors/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 
 const UNRESOLVED: Hazard = { unmet: 'known-reaction', isGuess: true };
@@ -40,7 +40,7 @@ function writeInReaction(program: Program, { steps, handlers, isComplete }: Fail
   const write = writing.find(({ reaction, writes }) =>
     writes.length === 0
       ? COMPENSATING_CALL.test(reaction.unit.callName(reaction.call))
-      : writes.some((one) => isCompensation(program, one, reaction)),
+      : writes.some((one) => !undoesNothing(program, one)),
   )?.reaction;
   if (write !== undefined) return hazardAt('no-compensation', write.unit, write.call.span, `\`${calleeText(write.unit, write.call)}\``);
   if (writing.some(({ writes }) => writes.length > 0)) return UNRESOLVED;
