@@ -1,6 +1,6 @@
 import { cures } from '../shared/advice/cures.ts';
 import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
-import { lowIfPerProcess } from '../shared/harm/low-severity.ts';
+import { lowIfPerProcess, mayNeverEnd } from '../shared/harm/low-severity.ts';
 import { retryNotes, withMeans } from '../shared/advice/retry-notes.ts';
 import { whySlowEnough } from '../shared/judges/slow-retries.ts';
 import { doubtedVerdict, isSpentInShortOutage, judgeStoredBackoff } from '../shared/judges/stored-retries.ts';
@@ -145,8 +145,8 @@ function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<Message
 const FEW_ATTEMPTS = 4;
 
 function severityOf({ attempts, delay, purpose }: RetryConstruct): 'low' | 'medium' | 'high' {
-  // The delay caps the rate of the extra load, and the limit its duration. A cancellation may never come.
-  if (delay.kind === 'constant' && attempts.kind === 'finite' && attempts.by !== 'signal') return 'low';
+  // The delay caps the rate of the extra load, and the limit its duration.
+  if (delay.kind === 'constant' && attempts.kind === 'finite' && !mayNeverEnd(attempts)) return 'low';
   if (attempts.kind === 'finite' && (attempts.count ?? Infinity) <= FEW_ATTEMPTS) return 'medium';
   return delay.kind === 'constant' && (purpose === 'connection' || purpose === 'local-conflict') ? 'medium' : 'high';
 }

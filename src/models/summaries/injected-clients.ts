@@ -6,13 +6,23 @@ import { handedIn, type ClientFamily, type HandedClient, type LibraryFacts, type
 import { literalProperty, methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery, exceeds } from '../../link/query/index.ts';
 import { STARTS_WITH_DATA_VERB } from '../../link/sql/index.ts';
-import { argument, filesMentioning, instanceKind, meetsCatalogCondition, sqlText, unitsOf, valueName } from '../../link/values/index.ts';
+import {
+  argument,
+  dependsOn,
+  filesMentioning,
+  handedClient,
+  instanceKind,
+  meetsCatalogCondition,
+  sqlText,
+  unitsOf,
+  valueName,
+} from '../../link/values/index.ts';
 import type { Abstract, Callee, CallRef, LibraryValue, Program } from '../../link/values/index.ts';
 import type { ReachedCall } from '../calls/index.ts';
 import { clientFamilyByCallShape } from './unmistakable-calls.ts';
 import { isUnresolvedCallee } from './unresolved-clients.ts';
 
-const { names, methods, tables, withModels, extended, broughtBy } = handedIn;
+const { names, methods, tables, extended } = handedIn;
 
 /**
  * The remote operation that an unresolved call on an injected client appears to be: `db.collection('orders').find().toArray()`,
@@ -20,7 +30,7 @@ const { names, methods, tables, withModels, extended, broughtBy } = handedIn;
  */
 export function injectedClientCall(program: Program, ref: CallRef, callee: Callee): ReachedCall | undefined {
   if (!isUnresolvedCallee(callee)) return undefined;
-  const called = byReceiver(program, ref) ?? byMethod(program, ref) ?? byModel(program, ref) ?? byShape(program, ref);
+  const called = byReceiver(program, ref) ?? byMethod(program, ref) ?? byShape(program, ref);
   if (called?.is !== 'operation') return undefined;
   const operation = called.operations.find((one) => one.is === 'remote-call' && applies(program, ref, one));
   return operation === undefined
@@ -106,15 +116,6 @@ function byMethod(program: Program, ref: CallRef): Abstract | undefined {
   return client && program.property(client, property);
 }
 
-/** `context.db.order.findMany({ where })`, `tx.order.create({ data })`. */
-function byModel(program: Program, { unit, call }: CallRef): Abstract | undefined {
-  const callee = unit.callee(call);
-  const model = unit.receiver(call);
-  if (callee?.kind !== 'member' || model?.kind !== 'member' || !withModels.word.test(unit.identifier(model.object) ?? '')) return undefined;
-  const client = clientOf(program, unit, withModels.client);
-  return client && program.property(program.property(client, String(model.property)), String(callee.property));
-}
-
 /** An object with `where` is the options of a SQL library. */
 function takesFilter(program: Program, ref: CallRef): boolean {
   const [first] = ref.call.arguments;
@@ -129,13 +130,8 @@ function takesStatement(program: Program, ref: CallRef): boolean {
 }
 
 /** A value for the library's client, or undefined if the file's package does not depend on that library. */
-function clientOf(program: Program, unit: FileUnit, [name, exported, itself]: HandedClient): LibraryValue | undefined {
-  const version = program.binder.packageVersion(unit.path, name);
-  const library = version && program.catalog.library(name, version)[0];
-  const kind = library?.exports[exported];
-  return library === undefined || kind === undefined
-    ? undefined
-    : { is: 'library', library, kind: itself ?? instanceKind(library, kind), injected: true };
+function clientOf(program: Program, unit: FileUnit, client: HandedClient): LibraryValue | undefined {
+  return program.binder.packageVersion(unit.path, client[0]) && handedClient(program, unit, client);
 }
 
 function byShape(program: Program, ref: CallRef): Abstract | undefined {
@@ -148,16 +144,8 @@ function byShape(program: Program, ref: CallRef): Abstract | undefined {
 
 /** A method's name and a package that only the lock file lists do not show which product is called. */
 function clientOfFamily(program: Program, unit: FileUnit, family: ClientFamily): LibraryValue | undefined {
-  const declared = family.clients
-    .filter(([name]) => isDeclared(program, unit, name) || isDeclared(program, unit, broughtBy.get(name) ?? name))
-    .map((one) => clientOf(program, unit, one));
+  const declared = family.clients.filter(([name]) => dependsOn(program, unit, name)).map((one) => clientOf(program, unit, one));
   return declared.find((one) => one !== undefined) ?? genericClient(program, family);
-}
-
-function isDeclared({ binder }: Program, { path }: FileUnit, name: string): boolean {
-  const version = binder.packageVersion(path, name);
-  if (version === undefined) return false;
-  return version.from !== 'lock' || version.range !== undefined || binder.dependenciesAt(binder.packageOf(path)).includes(name);
 }
 
 /** Whether the library only stands in for a client whose product is unknown. */

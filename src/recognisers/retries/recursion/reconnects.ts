@@ -9,7 +9,10 @@ import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
 /** Matches `link.on('update', changed)` in `connect`, where `changed` runs `if (status === 'close') connect()`. */
-export function reconnectsOnStatus(program: Program, { unit, cycle, failurePaths }: RecursiveRetry): boolean {
+export function reconnectsOnStatus(
+  program: Program,
+  { unit, cycle, failurePaths }: Pick<RecursiveRetry, 'unit' | 'cycle' | 'failurePaths'>,
+): boolean {
   if (!cycle.chain.some(({ trigger }) => trigger === 'event')) return false;
   const isDisconnected = (id: ValueId): boolean => {
     const status = program.evaluate({ unit, id });
