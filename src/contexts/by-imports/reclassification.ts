@@ -6,6 +6,7 @@ export type Move = Pick<Classification, 'context' | 'because'>;
 /** The reclassifications that need the import graph of the whole repository. */
 export const MOVES = {
   importedByServer: { context: 'server', because: 'the server imports it' },
+  importsServer: { context: 'server', because: 'it imports server code, and no browser code imports it' },
   importedByTools: { context: 'tooling', because: 'only commands, scripts and migrations import it' },
   command: { context: 'tooling', because: 'a command that nothing imports' },
   unrouted: { context: 'tooling', because: 'an unused file in a routes directory' },
