@@ -154,16 +154,26 @@ describe('the blind spot for routes', () => {
   }
 
   it.each([
-    ['an unknown router', `web.get('/x', ok); web.post('/y', ok);`],
-    ['restify', `web.get({ path: '/x' }, ok); web.del('/y', ok);`],
+    ['unknown handlers', `app.get('/x', web.x); app.post('/y', ok, web.y);`],
     ['AdonisJS', `web.get('x', 'XController.index'); web.post('y', [Y, 'store']).as('y');`],
-    ['unknown decorators', `class Web { @Get('x') x() {} @Get('y') y() {} }`],
     [
       'computed methods',
       `for (const { method, path } of [{ method: 'get', path: '/x' }, { method: 'put', path: '/y' }]) app[method](path, ok);`,
     ],
   ])('counts those of %s beside known routes', async (_, code) => {
-    expect(await reasonsFor(code)).toEqual(['In shop, 2 registrations look like routes, but were not recognised.']);
+    expect(await reasonsFor(code)).toEqual(['In shop, 2 routes have no known handler.']);
+  });
+
+  it.each([
+    ['an unknown router', `web.get('/x', ok); web.post('/y', ok);`],
+    ['restify', `web.get({ path: '/x' }, ok); web.del('/y', ok);`],
+    ['unknown decorators', `class Web { @Get('x') x() {} @Get('y') y() {} }`],
+    ['a second decorator', `class Web { @route('/x') @Get() x() {} @route('/y') @Get() y() {} }`],
+  ])('lists those of %s as entry points instead', async (_, code) => {
+    const main = `import { web, Get, route } from 'other'; ${EXPRESS}${code} await web.get('/z', () => 1);`;
+    const { services, blindSpots } = await reviewOf(project('express', { 'main.ts': main }));
+    expect(services[0]?.entryPoints.flatMap(({ name }) => /\/[xyz]$/.exec(name) ?? []).sort()).toEqual(['/x', '/y']);
+    expect(blindSpots.map(({ kind }) => kind)).not.toContain('routes not found');
   });
 
   it.each([`web.get('/x', (error, rows) => rows);`, `await web.get('/x', () => 1);`, `web.post('/x', { a: 1 });`])(

@@ -38,6 +38,7 @@ export function buildCheckReport(
       filesRead: files.length,
       filesJudged: files.filter(({ judged }) => judged).length,
       ...(analysis.notJudged && { filesNotJudged: analysis.notJudged }),
+      ...(analysis.notFollowed !== undefined && { notFollowed: analysis.notFollowed }),
       unknown: unknownSites.length,
       ...(internalFaults > 0 && { internalFaults }),
     },

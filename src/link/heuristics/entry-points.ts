@@ -24,6 +24,9 @@ export const SERVER_LIFECYCLE_HOOK = heuristic(
 /** Registers code that runs around the routes of a server. */
 export const REQUEST_HOOK = heuristic(/\.(?:use|ext|addHook|setErrorHandler|onError)$/, ['app.use', 'server.ext'], ['app.get']);
 export const ROUTE_DECORATOR = heuristic(/^(?:http)?(?:get|post|put|patch|delete)$/i, ['Get', 'httpPost'], ['Getter']);
+
+/** A decorator that gives a path and no HTTP method. */
+export const PATH_DECORATOR = heuristic(/controller$|^route$/i, ['JsonController', 'controller', 'Route'], ['Router']);
 export const CONTROLLER_ACTION = heuristic(/controller\.\w+$/i, ['OrdersController.index'], ['orders.index']);
 export const EVENT_TYPE = heuristic(/\b(\w*(?:Event|Request))\b/, ['SQSEvent'], ['EventEmitter']);
 export const EVENT_PARAMETER = heuristic(/^_?event$/, ['event'], ['events']);

@@ -1,9 +1,9 @@
 /** What an entry point serves: each method with its full path, a GraphQL field, or a tRPC procedure. */
 import type { LibraryFacts, RouteFacts } from '../../catalog/schema.ts';
 import { operationsIn } from '../../link/callgraph/index.ts';
-import { contains, type FileUnit } from '../../link/ir/index.ts';
+import type { FileUnit } from '../../link/ir/index.ts';
 import { calleeText, chainOfRouter, libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
-import { decoratedFunctions, entriesIn, registersEachRoute, routePaths, type Entry } from '../../models/entries/index.ts';
+import { decoratedFunctions, entriesIn, isListed, registersEachRoute, routePaths, type Entry } from '../../models/entries/index.ts';
 import { controllerPathsOf } from './controllers.ts';
 import { joinPaths, textsAt, textsOf, UNRESOLVED_PATH, valueAt } from './path-texts.ts';
 import { prefixesOfMounted, prefixesOfReceiver } from './prefixes.ts';
@@ -34,8 +34,7 @@ export function routesWithoutHandler(program: Program, unit: FileUnit): readonly
     const { call } = found;
     const { operation } = found.callee;
     if (registersEachRoute(unit, found)) return [];
-    if (operation.route?.is !== 'http' || entries.some((entry) => entry.call === call || (entry.object && contains(call.span, entry.span))))
-      return [];
+    if (operation.route?.is !== 'http' || isListed(call, entries)) return [];
     const ref = { unit, call };
     const { path: places } = operation.route;
     const own = registrationsOf(program, ref).flatMap((registration) => ownPaths(program, registration, places));

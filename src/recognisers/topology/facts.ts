@@ -306,8 +306,8 @@ export interface Lifecycle {
   readonly servers?: readonly CreatedServer[];
   /** The file creates a NestJS application that serves HTTP, another transport or nothing (`context`), or may declare its routes. */
   readonly nestRoles?: readonly ('server' | 'microservice' | 'context' | 'component')[];
-  /** Registrations that have the shape of a route, and are no entry point. */
-  readonly unrecognisedRoutes?: readonly Location[];
+  /** The routes whose handler is not known. */
+  readonly unfollowedRoutes?: readonly Location[];
   /** Calls that open a port. */
   readonly listens: readonly Location[];
   /** A string in the file is a health path, so a route that was not recognised may serve it. */

@@ -13,7 +13,7 @@ import { callsNamed, enclosing, functionBody, isCatchClause, locate, nodesIn } f
 import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
 import { argument, argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
-import { unrecognisedRoutesIn } from '../routes/index.ts';
+import { unfollowedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
 import { nestRolesOf } from './nest-roles.ts';
@@ -28,7 +28,7 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
     namesHealthPath: unit.index.texts.some((text) => HEALTH_PATH_TEXT.test(text)) || mentionsHealthService(unit),
     servers: serversCreatedIn(unit),
     nestRoles: nestRolesOf(program, unit),
-    unrecognisedRoutes: unrecognisedRoutesIn(program, unit).map((span) => locate(unit, span)),
+    unfollowedRoutes: unfollowedRoutesIn(program, unit).map((span) => locate(unit, span)),
     shutdowns: [
       ...callsNamed(unit, ['on', 'once', 'addListener']).flatMap((call) => signalHandler(program, { unit, call }) ?? []),
       ...libraryShutdowns(program, unit),

@@ -73,6 +73,8 @@ export interface Summary {
   readonly filesJudged: number;
   /** Requested files that no rule ran on, by reason. */
   readonly filesNotJudged?: Readonly<Record<string, number>>;
+  /** What was missed, in words, if most routes have no known handler or very few entry points were found. */
+  readonly notFollowed?: string;
   /** Why no file was judged, as the warning says it. */
   readonly nothingJudged?: string;
   readonly unknown: number;

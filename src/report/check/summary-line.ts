@@ -1,3 +1,4 @@
+import { visible } from '../../base/visible.ts';
 import type { CheckReport } from './check-report.ts';
 
 /** Reasons whose key does not explain itself. */
@@ -7,14 +8,24 @@ const REASONS: Readonly<Record<string, string>> = {
   link: 'behind a broken or outside link',
 };
 
-/** The totals of a check, below a line that counts the files not judged, if there are any. */
+/** The totals of a check, below a line each for the routes not followed and the files not judged, if there are any. */
 export function summaryLine(report: CheckReport): string {
-  const reasons = Object.entries(report.summary.filesNotJudged ?? {}).sort(([, a], [, b]) => b - a);
-  const line = totals(report) + risksText(report) + placesText(report);
-  if (reasons.length === 0) return line;
+  const { notFollowed } = report.summary;
+  return [
+    notFollowed === undefined ? '' : `Not followed: ${visible(notFollowed)}`,
+    notJudgedText(report.summary),
+    totals(report) + risksText(report) + placesText(report),
+  ]
+    .filter((line) => line !== '')
+    .join('\n');
+}
+
+function notJudgedText({ filesNotJudged = {} }: CheckReport['summary']): string {
+  const reasons = Object.entries(filesNotJudged).sort(([, a], [, b]) => b - a);
+  if (reasons.length === 0) return '';
   const total = reasons.reduce((sum, [, files]) => sum + files, 0);
   const listed = reasons.map(([reason, files]) => `${files} ${REASONS[reason] ?? reason}`).join(', ');
-  return `${count(total, 'file')} not judged: ${listed}\n${line}`;
+  return `${count(total, 'file')} not judged: ${listed}`;
 }
 
 /** `12 high, 3 medium in 9 files; 41 sites unknown: --show unknown`. */
