@@ -35,13 +35,13 @@ export function assess(harm: Harm, calls: readonly ExposedCall[], evidence: read
 
 function assessCall(harm: Harm, call: ExposedCall | undefined, evidence: readonly Related[]): Assessment {
   return {
-    stakes: stakesOf(harm, call),
+    stakes: damageOf(harm, call),
     certainty: harm.certainty * (call === undefined ? CERTAINTY_WITHOUT_CALL : CERTAINTY_BY_TARGET[call.target]),
     reason: reasonFor(harm, affectedName(call?.callee, evidence)),
   };
 }
 
-function stakesOf({ damages, tolerableFor }: Harm, call: ExposedCall | undefined): Stakes {
+function damageOf({ damages, tolerableFor }: Harm, call: ExposedCall | undefined): Stakes {
   if (damages === 'value') return 'money';
   if (call === undefined) return damages === 'work' ? 'work' : 'request';
   const { target, change } = call;

@@ -41,8 +41,6 @@ export const LAST_USE_FIELD = heuristic(
   ['lastUsedAt'],
   ['lastName'],
 );
-/** The query option that holds the written fields. */
-export const UPDATE_PAYLOAD_KEY = heuristic(/^(data|\$set)$/, ['data', '$set'], ['where']);
 /** Releases what is no longer needed. */
 export const CLEANUP_METHOD = heuristic(
   /^(close|end|quit|disconnect|destroy|release|unlock|rollback|abort|stop|shutdown|terminate|unsubscribe|cancel|cleanup|prune|dispose|drop|h?del|unlink)/i,

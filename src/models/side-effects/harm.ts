@@ -40,7 +40,7 @@ export function describeWrite(reached: ReachedEffect): string {
 }
 
 function kindOf(program: Program, reached: ReachedEffect, repeated: readonly CallRef[], names?: Names): RepeatedWrite['kind'] {
-  const stake = stakeOf(program, reached, names);
+  const stake = stakeOf(program, reached, names).kind;
   if (stake === 'payment' || stake === 'credit') return stake;
   // A dead letter or an alert is sent only after a failure.
   if (repeated.some(({ unit, call }) => isInCatch(unit, call))) return 'incidental';

@@ -11,7 +11,8 @@ import type { Attempt } from './requests/fresh-values.ts';
 import { isNonIdempotent, isPaymentOrMessage, type Names } from './requests/non-idempotent.ts';
 import { safeEffectByProcedureName } from './requests/procedure.ts';
 import { addressText, hasSafeToRepeatUrl, isHarmlessByName } from './requests/safe-posts.ts';
-import { involvesMoney, isReadModifyWrite, partsOfEffect, type SideEffect } from './side-effect.ts';
+import { isReadModifyWrite, partsOfEffect, type SideEffect } from './side-effect.ts';
+import { costsMoney } from './stake.ts';
 import type { StatementColumn } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
 
@@ -68,7 +69,7 @@ function outcomeOfSafePost(program: Program, { ref, callee }: SideEffect, names:
 function keyOf(program: Program, effect: SideEffect, attempt: Attempt, names: Names): KeyAssessment {
   const { ref, callee, operation, statement } = effect;
   const isById = callee.library.category === 'database' && statement.condition.length === 1 && statement.condition[0]?.name === 'id';
-  if (isById && operation === 'increment' && effect.guard === 'none' && involvesMoney(program, effect)) return 'none';
+  if (isById && operation === 'increment' && effect.guard === 'none' && costsMoney(program, effect)) return 'none';
   if (operation === 'increment' && effect.guard !== 'unknown' && addsVariableStep(program, ref)) {
     const [recorded] = recordedIds(program, effect);
     if (recorded !== undefined) return assessKeyValue(program, recorded, attempt);

@@ -1,38 +1,58 @@
 /** What a write puts at stake. Severities, ranks and the review all ask here. */
-import { LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
-import type { RepeatedWrite } from '../../link/program-facts.ts';
+import { CACHE_MENTION, LAST_USE_FIELD, LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
+import { argumentIds, literalMembers, literalProperties } from '../../link/ir/index.ts';
+import type { ExposedCall, RepeatedWrite } from '../../link/program-facts.ts';
 import { calleeText, type Program } from '../../link/values/index.ts';
-import { moneyInNames } from '../money/index.ts';
-import { functionNames, type ReachedEffect } from './reached.ts';
+import { moneyInNames, valueHeldIn } from '../money/index.ts';
+import { functionNames, isQueued, type ReachedEffect } from './reached.ts';
 import { namesNotice, namesSideEffect } from './requests/effect-names.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
-import { isNonIdempotent, labelsOf } from './requests/non-idempotent.ts';
+import { isNonIdempotent, labelsOf, type Names } from './requests/non-idempotent.ts';
 import { purposeOf } from './requests/purpose.ts';
+import { addressText } from './requests/safe-posts.ts';
+import type { SideEffect } from './side-effect.ts';
+import type { Access } from './statements/operation.ts';
 import { tableNameOf } from './statements/selectors.ts';
 import { isRowStore } from './statements/store.ts';
 import { valueMovedBy } from './value-movement.ts';
 
-/** `message` goes to a person or a customer's system. `incidental` is a staff alert, a log, a cache or telemetry. `other` is not known. */
-type Stake = Exclude<RepeatedWrite['kind'], 'bulk'>;
+interface Stake {
+  /** `message` goes to a person or a customer's system. `incidental` is a staff alert, a log, a cache or telemetry. `other` is not known. */
+  readonly kind: Exclude<RepeatedWrite['kind'], 'bulk'>;
+  /** `moved`: a payment or a balance. `recorded`: a row such as an invoice. `related`: a request about payments that makes none. */
+  readonly money?: 'moved' | 'recorded' | 'related';
+}
 
 /** `names` are those of the functions that lead to the write, innermost first. */
 export function stakeOf(program: Program, reached: ReachedEffect, names = functionNames(reached)): Stake {
+  const { ref, callee, operation, resource } = reached.effect;
+  const value = valueMovedBy(program, reached.effect);
+  if (value === 'stock') return { kind: 'credit' };
+  if (value !== undefined) return { kind: value === 'money' ? 'payment' : 'credit', money: 'moved' };
+  const purpose = purposeOf(program, ref, callee, resource);
+  const kind = kindOf(program, reached, purpose, names);
+  if (kind === 'incidental' || kind === 'message') return { kind };
+  // An unresolved `setBalance(id, sum)` shows no columns, only its name.
+  if (kind === 'payment' || (operation !== 'read' && valueHeldIn(callee.name) === 'balance')) return { kind, money: 'moved' };
+  const target = callee.library.category === 'http' ? addressText(program, ref) : (resource.table ?? '');
+  if (purpose !== 'payments' && moneyInNames(calleeText(ref.unit, ref.call), target) === undefined) return { kind };
+  return { kind, money: isRowStore(program, ref, callee) ? 'recorded' : 'related' };
+}
+
+/** Whether a second write moves money, or books it again. */
+export const costsMoney = (program: Program, effect: SideEffect): boolean =>
+  ['moved', 'recorded'].includes(stakeOf(program, { effect, hops: [] }).money ?? '');
+
+function kindOf(program: Program, reached: ReachedEffect, purpose: ExposedCall['target'], names: Names): Stake['kind'] {
   const { effect } = reached;
   const { ref, callee, operation, resource } = effect;
-  const value = valueMovedBy(program, effect);
-  if (value !== undefined) return value === 'money' ? 'payment' : 'credit';
-  const purpose = purposeOf(program, ref, callee, resource);
   if (purpose === 'telemetry' || purpose === 'cache' || isNoise(program, reached, names)) return 'incidental';
+  if (CACHE_MENTION.test(resource.table ?? '') || writesOnlyLastUse(effect)) return 'incidental';
   if (purpose === 'mail' || callee.library.category === 'realtime') return 'message';
   // What a job or an event leads to is up to its consumer.
-  if (purpose === 'key-value' || ['queue', 'broker'].includes(callee.library.category)) return 'other';
+  if (purpose === 'key-value' || isQueued(reached)) return 'other';
   if (isRowStore(program, ref, callee)) {
-    if (
-      tokenise(tableNameOf(effect) ?? '')
-        .slice(-1)
-        .some((noun) => NOTIFICATION_NAME.test(noun))
-    )
-      return 'message';
+    if (NOTIFICATION_NAME.test(tokenise(tableNameOf(effect) ?? '').at(-1) ?? '')) return 'message';
     return operation === 'insert' ? 'creation' : 'other';
   }
   const adds = operation === 'insert' || (operation === 'send' && isNonIdempotent(program, ref, callee, names));
@@ -56,3 +76,13 @@ export function isNoise(program: Program, reached: ReachedEffect, names = functi
 }
 
 export const isLogTable = (table: string): boolean => LOG_TABLE.test(tokenise(table).join(' '));
+
+/** `keys.update({ where: { id }, data: { lastUsedAt: new Date() } })`: the next use writes it again. */
+export function writesOnlyLastUse({ ref: { unit }, assignments, statement: { verb, written, chain } }: Access): boolean {
+  const columns = [...assignments.map(({ column }) => column), ...written.map(({ name }) => name)];
+  if (verb !== 'other' || columns.length === 0 || !columns.every((column) => LAST_USE_FIELD.test(column))) return false;
+  // A spread may bring other columns.
+  const outer = chain.flatMap(argumentIds);
+  const objects = [...outer, ...outer.flatMap((id) => literalProperties(unit, id).map(({ value }) => value))];
+  return objects.flatMap((id) => literalMembers(unit, id)).every(({ kind }) => kind === 'property');
+}

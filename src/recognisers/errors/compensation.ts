@@ -25,7 +25,9 @@ import {
 /** A read, a log row, a message, or a note that the outcome is open. `earlier` are the writes before the request, if they are known. */
 export function undoesNothing(program: Program, write: ReachedEffect, earlier?: readonly SideEffect[]): boolean {
   return (
-    write.effect.operation === 'read' || ['incidental', 'message'].includes(stakeOf(program, write)) || leavesOpen(write.effect, earlier)
+    write.effect.operation === 'read' ||
+    ['incidental', 'message'].includes(stakeOf(program, write).kind) ||
+    leavesOpen(write.effect, earlier)
   );
 }
 

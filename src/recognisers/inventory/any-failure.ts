@@ -61,7 +61,7 @@ function helperRejects({ rethrows }: FailureFlow, { site }: Step): boolean {
 function asksProvider(program: Program, other: Step, reaction: Step, { steps }: FailureFlow): boolean {
   if (isStoreWrite(other) || !precedes(other, reaction) || !steps.some(({ node }) => node === other.site.call)) return false;
   const asks = other.effect.operation === 'read' || onlyAsks(program, other) || hasSafeToRepeatUrl(program, other.effect.ref);
-  return asks && !['incidental', 'message'].includes(stakeOf(program, other));
+  return asks && !['incidental', 'message'].includes(stakeOf(program, other).kind);
 }
 
 /** The call is in an arm of the test, or after an arm that leaves. */

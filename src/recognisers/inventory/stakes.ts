@@ -1,18 +1,16 @@
 /** What is at stake in a step. */
 import type { Program } from '../../link/values/index.ts';
 import { moneyInNames } from '../../models/money/index.ts';
-import { involvesMoney, purposeOf, stakeOf } from '../../models/side-effects/index.ts';
+import { stakeOf } from '../../models/side-effects/index.ts';
 import type { ReachedEffect } from '../../models/side-effects/index.ts';
 import { STAKES, type Stakes } from './row.ts';
 import type { Host } from './served-code.ts';
 
-export function stakesOf(program: Program, step: ReachedEffect): Stakes {
-  const { ref, callee, resource } = step.effect;
-  const stake = stakeOf(program, step);
-  if (stake === 'incidental') return stake;
-  if (stake === 'message') return 'notification';
-  const movesValue = stake === 'payment' || stake === 'credit';
-  return movesValue || purposeOf(program, ref, callee, resource) === 'payments' || involvesMoney(program, step.effect) ? 'money' : 'data';
+/** `stakeOf` in the words of the review. */
+export function rowStakes(program: Program, step: ReachedEffect): Stakes {
+  const { kind, money } = stakeOf(program, step);
+  if (money !== undefined || kind === 'credit') return 'money';
+  return kind === 'message' ? 'notification' : kind === 'incidental' ? kind : 'data';
 }
 
 /** The highest of the stakes; `incidental` if there are none. */

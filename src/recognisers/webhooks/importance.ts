@@ -13,7 +13,7 @@ import { isEventRecord, isInStore, type Step } from './work.ts';
 export function settlesPayment(program: Program, step: Step): boolean {
   const { effect } = step;
   if (!isInStore(step) || isEventRecord(step) || effect.operation === 'delete') return false;
-  const stake = stakeOf(program, step);
+  const stake = stakeOf(program, step).kind;
   if (stake === 'message' || stake === 'incidental') return false;
   if (stake === 'payment' || stake === 'credit' || valueMovedAt(program, step, false) !== undefined) return true;
   const table = tableNameOf(effect) ?? '';
@@ -29,7 +29,7 @@ export function settlesPayment(program: Program, step: Step): boolean {
 
 /** `covered` are the writes whose failure ends in the handler. An unresolved call that is awaited for its effect may be other work. */
 export function coversOnlyNotices(program: Program, handler: FailureHandler, covered: readonly Step[]): boolean {
-  if (!covered.every((step) => stakeOf(program, step) === 'message')) return false;
+  if (!covered.every((step) => stakeOf(program, step).kind === 'message')) return false;
   const isOtherWork = (ref: CallRef): boolean =>
     calleeOf(program, ref).is !== 'function' && awaitsUnresolved(program, ref) && !isResultUsed(program, ref);
   return !covered

@@ -25,6 +25,7 @@ import {
   hasFreshTarget,
   insertedColumns,
   isClaim,
+  isQueued,
   isRejectedAsDuplicate,
   isResultUsed,
   isWrite,
@@ -36,7 +37,7 @@ import {
 } from '../../models/side-effects/index.ts';
 import { guardOfValue } from './atomic-guard.ts';
 import { valueMovedAt } from './moved-value.ts';
-import { inStage, isEventRecord, isInCache, isInStore, isQueued, runsBefore, sharesTable, type Step } from './work.ts';
+import { inStage, isEventRecord, isInCache, isInStore, runsBefore, sharesTable, type Step } from './work.ts';
 
 /** The mark that keeps a redelivery from this write, if it commits apart from it. A failure of the write then leaves the mark. */
 export function markApartFrom(program: Program, write: Step, steps: readonly Step[]): Step | undefined {

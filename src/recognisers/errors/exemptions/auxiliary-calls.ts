@@ -8,13 +8,11 @@ import {
   ENDPOINT_VARIABLE,
   EXPIRY_COMMAND,
   FILE_REMOVAL,
-  LAST_USE_FIELD,
   LONE_EXPIRY_CALL,
-  UPDATE_PAYLOAD_KEY,
 } from '../../../link/heuristics/index.ts';
-import { enclosing, literalMembers, nodesIn, type CallEvent, type FileUnit, type Node } from '../../../link/ir/index.ts';
+import { enclosing, nodesIn, type CallEvent, type FileUnit, type Node } from '../../../link/ir/index.ts';
 import { CONNECTION_PROBE } from '../../../link/sql/index.ts';
-import { argument, calleeText, sqlText, valueName, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argument, calleeText, sqlText, valueName, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, shortCalleeName } from '../propagation/calls.ts';
@@ -97,18 +95,5 @@ export function isBookkeeping({ unit, isCallback, guardedCalls, success }: Handl
         AUDIT_METHOD.test(shortCalleeName(unit, call)) ||
         [AUDIT_LOG_STORE, LONE_EXPIRY_CALL].some((pattern) => pattern.test(calleeText(unit, call))),
     )
-  );
-}
-
-/** `keys.update({ where: { id }, data: { lastUsedAt: new Date() } })`: the next use writes it again. */
-export function writesOnlyLastUse({ unit, call }: CallRef): boolean {
-  // All links of `db.update(keys).set({ lastUsedAt })` start at the same offset.
-  const links = unit.facts.calls.filter(({ span }) => span[0] === call.span[0]);
-  const objects = links.flatMap((link) => link.arguments).map(({ value }) => literalMembers(unit, value));
-  const payloads = objects
-    .flat()
-    .map((member) => (member.kind === 'property' && UPDATE_PAYLOAD_KEY.test(member.key) ? literalMembers(unit, member.value) : []));
-  return [...objects, ...payloads].some(
-    (members) => members.length > 0 && members.every((member) => member.kind === 'property' && LAST_USE_FIELD.test(member.key)),
   );
 }

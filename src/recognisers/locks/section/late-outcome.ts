@@ -68,7 +68,7 @@ export function lateOutcome(program: Program, write: SideEffect, reads: readonly
 /** Whether there is evidence that the call creates, charges, sends or adds something. */
 function isHarmfulTwice(program: Program, write: SideEffect, callPath: CallPath): boolean {
   const { ref, callee, operation } = write;
-  if (stakeOf(program, { effect: write, hops: [...callPath] }) === 'incidental' && !isKeyReadBefore(ref)) return false;
+  if (stakeOf(program, { effect: write, hops: [...callPath] }).kind === 'incidental' && !isKeyReadBefore(ref)) return false;
   const names = callerNames(callPath, ref);
   // An append-only store deletes a row by inserting a tombstone, which may safely arrive twice.
   if (isRowStore(program, ref, callee)) return callee.name !== 'insert' || !DELETION_WORD.test(names[0] ?? '');
