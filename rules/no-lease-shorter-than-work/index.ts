@@ -95,7 +95,7 @@ function judgeUnresolvedTtl({ location, what, related }: Site, { end, endless, e
     location,
     'endless',
     { lock: what, ttl: 'a fixed time', lease: 'the lock', call: endlessCall },
-    { related: [...endless, ...related] },
+    { severity: 'low', related: [...endless, ...related] },
   );
 }
 
@@ -111,7 +111,7 @@ function judgeDuration(
       location,
       'endless',
       { ...data, lease: `the ${data.ttl} lock`, call: endlessCall },
-      { related: [...endless, ...related] },
+      { ...(ms <= ttl && { severity: 'low' }), related: [...endless, ...related] },
     );
   if (ms > ttl) return breaks(location, 'longer', data, { related });
   if (end === 'known') return holds(location, `at most ${duration(ms)} of ${duration(ttl)}`);

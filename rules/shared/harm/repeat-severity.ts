@@ -9,18 +9,22 @@ const SEVERITIES = {
   other: {},
   bulk: { severity: 'medium' },
   message: { severity: 'medium' },
+  lastNotice: { severity: 'low' },
   incidental: { severity: 'low' },
-} as const satisfies Record<RepeatedWrite['kind'], object>;
+} as const satisfies Record<RepeatedWrite['kind'] | 'lastNotice', object>;
 
 interface Repeating {
   readonly repeats?: RepeatedWrite | undefined;
 }
 
 export function severityOfRepeat({ repeats }: Repeating): { readonly severity?: 'medium' | 'low'; readonly stakes?: 'money' } {
-  return SEVERITIES[repeats?.kind ?? 'other'];
+  return SEVERITIES[levelOf(repeats)];
 }
+
+const levelOf = (write: RepeatedWrite | undefined): keyof typeof SEVERITIES =>
+  write?.isLastNotice === true ? 'lastNotice' : (write?.kind ?? 'other');
 
 /** The write that decides the severity, and of equal ones the first. */
 export function mostSevere<T extends Repeating>(writes: readonly T[]): T | undefined {
-  return Object.keys(SEVERITIES).flatMap((kind) => writes.filter(({ repeats }) => (repeats?.kind ?? 'other') === kind))[0];
+  return Object.keys(SEVERITIES).flatMap((kind) => writes.filter(({ repeats }) => levelOf(repeats) === kind))[0];
 }

@@ -36,4 +36,6 @@ export interface RepeatedWrite {
   /** As written. */
   readonly call: string;
   readonly location: Location;
+  /** A message that is sent once, with nothing after it that can fail. Only a lost reply repeats it. */
+  readonly isLastNotice?: true;
 }

@@ -23,9 +23,13 @@ export function repeatedWriteOf(
   reached: ReachedEffect,
   repeated = [...reached.hops, reached.effect.ref],
   names?: Names,
+  isLast?: () => boolean,
 ): RepeatedWrite {
   const { unit, call } = reached.effect.ref;
-  return { kind: kindOf(program, reached, repeated, names), call: shortName(reached.effect), location: locate(unit, call.span) };
+  const kind = kindOf(program, reached, repeated, names);
+  const isInLoop = (hop: CallRef): boolean => enclosing(hop.unit, hop.call).some(({ region }) => region.kind === 'loop');
+  const isLastNotice = kind === 'message' && isLast?.() === true && !repeated.some(isInLoop);
+  return { kind, call: shortName(reached.effect), location: locate(unit, call.span), ...(isLastNotice && { isLastNotice }) };
 }
 
 /** A write in words that lead a reader to it: its call, and its table or else the function that makes it. */

@@ -30,3 +30,4 @@ export { defaultJobPolicy, jobPolicies, type JobPolicy } from './options/job-pol
 export { isDetachedWithCatch, isFireAndForget } from './effects/failure-visibility.ts';
 export { resendingOf } from './resending.ts';
 export { neverFails } from './attempts/failure-propagation.ts';
+export { mayFailAfter } from './effects/failure-visibility.ts';

@@ -8,7 +8,7 @@ const judge = (some: Partial<ClockDecision>) => judgeOne(rule, { clocks: [clock(
 describe('no-wall-clock-id', () => {
   it('reports an id built only from the current time', () => {
     const judgement = judge({});
-    expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'clockAlone', severity: 'medium' });
+    expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'clockAlone', severity: 'low' });
     expect(judgement.message).toContain('`id` is an identifier built only from the current time.');
     expect(judge({ entropy: 'none' }).messageId).toBe('clockAlone');
   });

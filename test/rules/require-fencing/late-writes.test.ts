@@ -18,7 +18,7 @@ const PRELUDE = `
   const redis = new Redis(), redlock = new Redlock([redis]), pool = new Pool(), prisma = new PrismaClient(), s3 = new S3Client({});
   const put = (key, value) => redis.set(key, value);
   const note = (id) => pool.query('INSERT INTO seen (id) VALUES ($1)', [id]);
-  const count = (id) => pool.query('UPDATE cards SET points = points + 1 WHERE id = $1', [id]);
+  const count = (id) => pool.query('UPDATE cards SET stock = stock + 1 WHERE id = $1', [id]);
   function annotate(id, text) { pool.query('UPDATE docs SET note = $2 WHERE id = $1', [id, text], () => {}); }
   const claim = (id) => pool.query('INSERT INTO seen (id) VALUES ($1) ON CONFLICT DO NOTHING', [id]);
   async function isFirst(id) {

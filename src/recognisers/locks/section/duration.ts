@@ -6,7 +6,7 @@ import { limits } from '../../../link/query/index.ts';
 import { calleeText, libraryCallees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { callsRunNow, isWaitedFor } from '../../../models/calls/index.ts';
 import { databaseFunctionOf, isRowStore } from '../../../models/side-effects/index.ts';
-import { describeCallPath, describeOutgoingCall, isOutgoingTruncated, isStream, outgoingOfCall } from '../../../models/summaries/index.ts';
+import { describeCallPath, describeOutgoingCall, isOutgoingTruncated, isStream, outgoingWithin } from '../../../models/summaries/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
 import { boundAround, type RemoteCallee } from '../../deadlines/index.ts';
 import { bodyTime, partTime, remoteTime, type Time } from '../../latency/index.ts';
@@ -16,7 +16,7 @@ import { isLibraryRenewal, isRenewalByHolder } from './renewal.ts';
 /** The duration of a callback that runs under the lock. */
 export function durationOfFunction(program: Program, { unit, function: id }: FunctionValue, primitive: Primitive): SectionTime {
   const time = bodyTime(program, { is: 'function', unit, function: id });
-  return { ...describeDuration(program, time, unit, callsRunNow(unit, id)), extended: extendsLease(program, unit, id, primitive) };
+  return { ...describeDuration(program, time, unit, id, callsRunNow(unit, id)), extended: extendsLease(program, unit, id, primitive) };
 }
 
 /** The duration of the code from the acquiring call to the offset `end`. `calls` are the calls of the section. */
@@ -33,13 +33,22 @@ export function durationUntil(
   } = acquire;
   const time = partTime(program, unit, id, [span[1], end]);
   const beforeEnd = calls.filter((call) => call.span[1] <= end);
-  return { ...describeDuration(program, time, unit, beforeEnd), extended: extendsLease(program, unit, id, primitive) };
+  return { ...describeDuration(program, time, unit, id, beforeEnd), extended: extendsLease(program, unit, id, primitive) };
 }
 
-function describeDuration(program: Program, time: Time, unit: FileUnit, calls: readonly CallEvent[]): Omit<SectionTime, 'extended'> {
+function describeDuration(
+  program: Program,
+  time: Time,
+  unit: FileUnit,
+  holder: FunctionId,
+  calls: readonly CallEvent[],
+): Omit<SectionTime, 'extended'> {
   const { ms, end, because, formula } = time.requests > limits.locks.summedRequests ? longestRequest(time) : time;
   // 'peers' selects calls to other services, brokers and queues, and leaves out the program's own stores.
-  const steps = calls.map((call) => ({ call, requests: outgoingOfCall(program, { unit, call }, 'peers').filter(({ waited }) => waited) }));
+  const steps = calls.map((call) => ({
+    call,
+    requests: outgoingWithin(program, { unit, call }, holder, 'peers').filter(({ waited }) => waited),
+  }));
   // The call graph finds requests that `time` misses, such as those behind hooks and tables of functions.
   const endless = steps
     .flatMap(({ requests }) => requests)
