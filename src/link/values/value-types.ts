@@ -2,12 +2,12 @@
 import { choose, possibleValuesOf, recursive, type Abstract, type LibraryValue } from './abstract.ts';
 
 /**
- * Whether the value or type identifies the code behind it: an instance of a project class, or a value of one catalogued library. Built-in
+ * Whether the value or type identifies the code behind it: a project class or its instance, or a value of one catalogued library. Built-in
  * types (`AbortSignal`, `typeof fetch`) do not, because such a value could come from anywhere.
  */
 export function identifiesOrigin(typed: Abstract): boolean {
   if (typed.is === 'choice') return isOfOneLibrary(typed.options);
-  if (typed.is !== 'library') return typed.is === 'instance';
+  if (typed.is !== 'library') return typed.is === 'instance' || typed.is === 'class';
   return typed.library.category !== 'runtime' && !Object.values(typed.library.globals ?? {}).includes(typed.kind);
 }
 
@@ -41,7 +41,7 @@ export function widenToType(value: Abstract): Abstract | undefined {
   const types = possibleValuesOf(value).flatMap((one): readonly Abstract[] => {
     if (one.is === 'unknown' || one.is === 'parameter') return one.type === undefined ? [] : [one.type];
     if (one.is === 'object' || one.is === 'namespace' || one.is === 'merged') return [{ is: 'like', value: one }];
-    return one.is === 'function' || one.is === 'class' || isStructuralType(one) || identifiesOrigin(one) ? [one] : [];
+    return one.is === 'function' || isStructuralType(one) || identifiesOrigin(one) ? [one] : [];
   });
   return types.length === 0 ? undefined : choose(types);
 }
