@@ -64,6 +64,7 @@ describe('edges', () => {
   test('a name with too many calls truncates a search by name', () => {
     const { program, fn } = graphOf(`function target() {} function main() { ${'target();'.repeat(100)} }`);
     expect(someCaller(program, fn, { matches, edges: 'by-name' })).toBe('truncated');
+    expect(callersByName(program, fn.unit, fn.function)).toHaveLength(100);
   });
 });
 

@@ -2,7 +2,7 @@
 import { callersByName } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { literalProperty, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
-import { exceeds } from '../../link/query/index.ts';
+import { defineQuery, exceeds } from '../../link/query/index.ts';
 import { callees, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { baseTimesOf } from './conversions.ts';
 import { clockReadingAt, type ClockReading } from './origin.ts';
@@ -56,8 +56,12 @@ export interface PassedReading extends ClockReading {
 
 /** The clock reading that a value holds, whether this function reads the clock or a caller does: `reap(Date.now())`. */
 export function readingHereOrInCallers(program: Program, unit: FileUnit, id: ValueId, depth = 0): PassedReading | undefined {
-  const local = clockReadingAt(program, unit, id);
-  if (local !== undefined) return local;
+  return clockReadingAt(program, unit, id) ?? readingInCallers(program, unit, id, depth);
+}
+
+const readingInCallers = defineQuery(findReadingInCallers, { variant: (_program, _unit, id, depth) => `${String(id)} ${String(depth)}` });
+
+function findReadingInCallers(program: Program, unit: FileUnit, id: ValueId, depth: number): PassedReading | undefined {
   for (const { unit: callerUnit, call, id: argument } of callerArguments(program, unit, id)) {
     if (exceeds(depth + 1, 'clocks.argumentCallers')) break;
     const reading = readingHereOrInCallers(program, callerUnit, argument, depth + 1);

@@ -16,7 +16,7 @@ export function platformLimitOf(program: Program, acquire: CallRef, ttl: Ttl): P
   const isLimited = ({ unit }: Pick<FunctionRef, 'unit'>): boolean => (platformTimeLimitMs(program, unit) ?? Infinity) <= leaseMs;
   const holder = outermostFunction(acquire);
   // The search by name is cheap. Most locks end here, without the call graph of the whole program.
-  if (!isLimited(holder) && someCaller(program, holder, { edges: 'by-name', matches: isLimited, next: outermostFunction }) !== 'yes')
+  if (!isLimited(holder) && someCaller(program, holder, { edges: 'by-name', matches: isLimited, next: outermostFunction }) === 'no')
     return {};
   const callers = (fn: FunctionRef): readonly CallRef[] => [...callersOf(program, fn), ...callersByName(program, fn.unit, fn.function)];
   const { visited } = search([holder], { key: (fn) => factsOf(fn) ?? fn.unit, next: (fn) => callers(fn).map(outermostFunction) });

@@ -2,7 +2,7 @@
 import { callersByName } from '../../../link/callgraph/index.ts';
 import { CATEGORY } from '../../../link/heuristics/index.ts';
 import { argumentIds, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import { exceeds } from '../../../link/query/index.ts';
+import { defineQuery, exceeds } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { isFromClock } from '../../../models/clock/index.ts';
 import { nearestName } from '../code/values.ts';
@@ -12,6 +12,14 @@ export function addsNoUniqueness(program: Program, unit: FileUnit, id: ValueId |
   if (isFromClock(program, unit, id) || isConstantChoice(program, unit, id) || CATEGORY.test(nearestName(unit, id))) return true;
   const inputs = formattingInputs(unit, id);
   if (inputs.length > 0) return inputs.every((input) => addsNoUniqueness(program, unit, input, callerDepth));
+  return isSameForAllCallers(program, unit, id, callerDepth);
+}
+
+const isSameForAllCallers = defineQuery(callersAddNoUniqueness, {
+  variant: (_program, _unit, id, depth) => `${String(id)} ${String(depth)}`,
+});
+
+function callersAddNoUniqueness(program: Program, unit: FileUnit, id: ValueId | undefined, callerDepth: number): boolean {
   const value = unit.value(id);
   if (exceeds(callerDepth + 1, 'clocks.argumentCallers') || value?.kind !== 'parameter') return false;
   const callers = callersByName(program, unit, value.function);
