@@ -104,6 +104,17 @@ describe('test code', () => {
 });
 
 describe('generated code', () => {
+  it('is JavaScript beside its TypeScript source, also at the top of a package', () => {
+    const files = {
+      'package.json': '{ "dependencies": { "express": "5" } }',
+      'server.mts': '',
+      'server.mjs': '',
+      'app.d.ts': '',
+      'app.js': '',
+    };
+    expect(['server.mjs', 'app.js'].map((path) => contextOf(files, path))).toEqual(['generated', 'server']);
+  });
+
   it('is what was compiled to a directory beside its sources', () => {
     const compiled = {
       ...service,
