@@ -26,6 +26,19 @@ export function cannotFollow(unit: FileUnit, first: Exclude<Node, Region>, later
   });
 }
 
+/** Whether `later` can follow `first`, but not if that throws: no `catch` between them takes the error and goes on. */
+export function needsSuccessOf(unit: FileUnit, first: CallEvent, later: CallEvent): boolean {
+  if (cannotFollow(unit, first, later)) return false;
+  const aroundLater = new Map(enclosing(unit, later).map(({ region, block }) => [region, block]));
+  const around = enclosing(unit, first);
+  for (const [level, { region, block }] of [...around.entries()].reverse()) {
+    if (region.kind !== 'try' || block !== region.block || region.catch === undefined) continue;
+    if (aroundLater.has(region)) return aroundLater.get(region) === block;
+    if (region.catch.body.at(-1)?.kind !== 'throw') return skips(region.catch.body, around.slice(0, level), aroundLater);
+  }
+  return true;
+}
+
 /** Whether the block ends by leaving the function, or the body of a loop around the later call. */
 function skips(block: Block, around: readonly Enclosure[], aroundLater: ReadonlyMap<Region, Block>): boolean {
   const last = block.at(-1);

@@ -54,9 +54,17 @@ function meant(program: Program, unit: FileUnit, id: ValueId, depth: number): Ab
   if (value.kind === 'result') return givenBy(program, unit, unit.call(value.call), depth);
   if (value.kind === 'this') return value.class === undefined ? extendedRepository(program, unit) : undefined;
   const named = byName(program, unit, unit.identifier(id));
+  if (named !== undefined && value.kind === 'member' && [value.object, id].every((one) => isLocalLiteral(program, unit, one)))
+    return undefined;
   if (named !== undefined || value.kind !== 'member' || typeof value.property !== 'string') return named;
   const object = meant(program, unit, value.object, depth + 1);
   return object && program.property(object, value.property);
+}
+
+/** Both `audit` and `audit.stripe` of `const audit = { stripe: { gaps: [] } }`. Such a member is no client, whatever its name. */
+function isLocalLiteral(program: Program, unit: FileUnit, id: ValueId): boolean {
+  const value = program.evaluate({ unit, id });
+  return (value.is === 'object' || value.is === 'array') && value.ref.unit === unit;
 }
 
 /** `dataSource.getRepository(Order).extend(orderRepository)`: the methods of that object are called on the repository. */

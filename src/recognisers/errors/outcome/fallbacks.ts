@@ -9,7 +9,7 @@ import { isInHandlerFunction } from '../propagation/calls.ts';
 import { argumentsFromCallers } from '../propagation/catch-wrappers.ts';
 import { failuresOfFunction } from '../propagation/failures.ts';
 import { isFilledOutsideTry } from './implicit-fallbacks.ts';
-import { isNamedAsLookup, isNamedAsPredicate, mayBeMissing } from './lookups.ts';
+import { checksAvailability, isNamedAsLookup, isNamedAsPredicate, mayBeMissing } from './lookups.ts';
 import { emptyObjectText, isNullishText, isZeroOrEmpty, plainValueText, type Returned } from './plain-values.ts';
 
 const SERVICE_CATEGORIES = ['vendor', 'cloud', 'rpc', 'http'];
@@ -97,7 +97,8 @@ function throwsIfNotFound(program: Program, { ref, callee }: ReachedCall): boole
 
 /** True for `exists(id)` or `return rows.length > 0`. For a probe, `isConnected()` or `return status === 200`, `false` covers an outage. */
 function isFalseARealResult(program: Program, handler: Handler): boolean {
-  const { fn } = handler;
+  const { fn, remoteCalls } = handler;
+  if (remoteCalls.length > 0 && remoteCalls.every((call) => checksAvailability(program, call))) return false;
   if (fn.parameters.length === 0 && PROBE_FUNCTION.test(fn.name ?? '')) return false;
   return (
     isNamedAsPredicate(fn) ||

@@ -9,10 +9,13 @@ import {
   NULLABLE_LOOKUP,
   POSSESSION_CHECK,
   PREDICATE_FUNCTION,
+  PROBE_PATH,
   THROWING_LOOKUP,
 } from '../../../link/heuristics/index.ts';
 import type { FileUnit, FunctionFacts, ValueId } from '../../../link/ir/index.ts';
-import { calleeText, type CallRef } from '../../../link/values/index.ts';
+import { calleeText, type CallRef, type Program } from '../../../link/values/index.ts';
+import type { ReachedCall } from '../../../models/calls/index.ts';
+import { addressText } from '../../../models/side-effects/index.ts';
 import { shortCalleeName } from '../propagation/calls.ts';
 
 /** `isMember(id)`, `hasOrders()`. A function that checks and then acts, or that checks a peer's availability, is none. */
@@ -21,6 +24,12 @@ export function isNamedAsPredicate({ name = '', parameters }: FunctionFacts): bo
   if (AVAILABILITY_CHECK.test(name) && !EXISTENCE_CHECK.test(name)) return false;
   // Without a parameter, a name such as `isReady()` usually describes a state and looks nothing up.
   return parameters.length > 0 || POSSESSION_CHECK.test(name);
+}
+
+/** `redis.ping()`, or a request for `/health`. The whole word must match, which `/shipping` does not. */
+export function checksAvailability(program: Program, { ref, callee }: ReachedCall): boolean {
+  const path = callee.library.category === 'http' ? addressText(program, ref) : `/${callee.name}`;
+  return PROBE_PATH.test(path) && AVAILABILITY_CHECK.test(path.slice(path.lastIndexOf('/')));
 }
 
 /** `getBranch(name)`, `findCustomer(id)`, `domainFromName(name)` */

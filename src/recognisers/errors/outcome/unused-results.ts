@@ -1,7 +1,7 @@
 /** Recognises fallbacks that nothing reads. Even `{ ok: false }` then hides the failure. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { forwardSlice } from '../../../link/dataflow/index.ts';
-import { isAmong } from '../../../link/ir/index.ts';
+import { functionBody, isAmong, nodesIn } from '../../../link/ir/index.ts';
 import { effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { Handler, Outcome } from '../handler.ts';
@@ -32,7 +32,7 @@ export function isFallbackAPlaceholder(program: Program, { unit, results, remote
   return catchCalls.some(({ used }) => used === 'returned') || !remoteCalls.every(alwaysHasResult);
 }
 
-function isResultUnused(program: Program, { unit, call: { used, result } }: CallRef): boolean {
+function isResultUnused(program: Program, { unit, call: { used, result, function: caller } }: CallRef): boolean {
   if (used !== 'awaited') return used === 'dropped';
   const { bindings } = unit.facts;
   // Follows the promise through its `await` only. Any other use reads the result.
@@ -41,7 +41,10 @@ function isResultUnused(program: Program, { unit, call: { used, result } }: Call
     barrier: (use) => use.as === 'same' && unit.value(use.by)?.kind !== 'awaited',
   });
   if (uses.length > 0) return false;
-  // The slice omits the condition of `(await isReady()) ? 200 : 503`, and may omit reads of a variable.
+  // The slice omits statements that take the value: an assignment to a field, `yield` and `throw`.
+  if (nodesIn(functionBody(unit, caller)).some((node) => node.kind !== 'await' && 'value' in node && isAmong(node.value, ids)))
+    return false;
+  // It also omits the condition of `(await isReady()) ? 200 : 503`, and may omit reads of a variable.
   const isCondition = unit.facts.values.some((value) => value.kind === 'choice' && isAmong(value.test, ids));
   return !isCondition && !bindings.some(({ writes }) => writes.some(({ value }) => ids.has(value)));
 }

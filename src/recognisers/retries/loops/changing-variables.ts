@@ -57,6 +57,15 @@ export function isReplacedAfterFailure(program: Program, unit: FileUnit, region:
   });
 }
 
+/** The values of the assignments that a failure cannot skip: they are in no inner block, and follow no `continue`. */
+export function assignedInEveryIteration(unit: FileUnit, region: LoopRegion, variable: BindingId): readonly ValueId[] {
+  const maySkip = (node: Node, write: Span): boolean =>
+    node.kind === 'continue' ? node.span[1] <= write[0] : isRegion(node) && contains(node.span, write);
+  return writesInLoop({ unit, region }, variable)
+    .filter(({ span }) => !nodesIn(region.body).some((node) => maySkip(node, span)))
+    .map(({ value }) => value);
+}
+
 /** `catch { port++; }` selects the next candidate. A variable that is named as a counter does not. */
 export function isAdvancedAfterFailure(unit: FileUnit, region: LoopRegion, variable: BindingId): boolean {
   const name = variableName(unit, variable);

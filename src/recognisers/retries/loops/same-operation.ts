@@ -15,6 +15,7 @@ import { changeOf } from '../iterations/changes.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 import { isOperation } from './call-facts.ts';
 import {
+  assignedInEveryIteration,
   changesOnlyOnExit,
   growsInLoop,
   hasAdvancingIndex,
@@ -157,7 +158,15 @@ function variableSameness(program: Program, code: RepeatedCode, id: ValueId, var
   if (change?.kind === 'added') return region !== undefined && isAdvancedAfterFailure(unit, region, variable) ? 'differs' : 'counter';
   const isReplaced = region === undefined ? isReplacedInCallback(unit, variable) : isReplacedAfterFailure(program, unit, region, variable);
   if (isReplaced) return 'differs';
+  if (region !== undefined && assignedInEveryIteration(unit, region, variable).some((value) => takesNextElement(unit, value)))
+    return 'differs';
   return change === undefined ? undefined : 'counter';
+}
+
+/** `mirrors.shift()`, `(await cursor.next()).value` */
+function takesNextElement(unit: FileUnit, id: ValueId): boolean {
+  const call = unit.callOf(rootOf(unit.facts, id, ['awaited', 'member']));
+  return call !== undefined && CONSUMING_METHODS.has(unit.methodName(call));
 }
 
 /** The values that a variable may have after a branch. The merge at the loop head joins iterations, not branches. */
