@@ -24,11 +24,6 @@ const stripe = {
   onRepeat: 'the first result, even a failure',
   source: 'https://docs.stripe.com/idempotency',
 } as const;
-const razorpay = {
-  provider: 'Razorpay',
-  place: 'headers',
-  caution: 'Its SDK drops that header, so send this request without the SDK.',
-} as const;
 
 /** The first that matches applies. */
 export const paymentKeys: readonly PaymentKey[] = [
@@ -84,16 +79,20 @@ export const paymentKeys: readonly PaymentKey[] = [
     source: 'https://razorpay.com/docs/api/x/payout-idempotency',
   },
   {
-    ...razorpay,
+    provider: 'Razorpay',
     request: /^razorpay .*transfers\.create$|api\.razorpay\.com\/v1\/transfers\/?$/,
     fields: ['X-Transfer-Idempotency'],
+    place: 'headers',
+    caution: 'Its SDK drops that header, so send this request without the SDK.',
     source: 'https://razorpay.com/docs/api/payments/route/transfers/direct-transfers-idempotent-request',
   },
   {
-    ...razorpay,
+    provider: 'Razorpay',
     request: /^razorpay .*refund$|api\.razorpay\.com\/v1\/.*refund\/?$/,
-    fields: ['X-Refund-Idempotency'],
-    source: 'https://razorpay.com/docs/api/refunds/normal-refunds-idempotent',
+    fields: ['receipt', 'X-Refund-Idempotency'],
+    place: 'body',
+    onRepeat: 'an error',
+    source: 'https://razorpay.com/docs/api/refunds/create-normal and normal-refunds-idempotent',
   },
   {
     provider: 'Paystack',

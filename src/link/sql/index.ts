@@ -72,10 +72,11 @@ export {
   storesEveryChange,
 } from './newer-wins.ts';
 export { negatesTest, nullTestsIn } from './null-tests.ts';
+export { isArithmeticOperand } from './operands.ts';
 export { boundColumns, placeholderIndexAt } from './placeholders.ts';
 export { keysOfPrismaSchema } from './prisma-schema.ts';
 export { SELECT_ONE } from './probes.ts';
-export { clausesOf, queriesIn } from './queries.ts';
+export { clausesOf, queriesIn, writesIn } from './queries.ts';
 export { regionsOf } from './regions.ts';
 export {
   ADDITIVE_UPDATES,
@@ -90,6 +91,7 @@ export {
   GROUP_BY_COLUMN,
   LIMIT_CLAUSE_OR_PARAMETER,
   LIMIT_KEYWORD,
+  LIMIT_OF_SEVERAL,
   PLACEHOLDER_WITH_PREFIX,
   RANGE_OPERATOR,
   RANGE_PREFIX,

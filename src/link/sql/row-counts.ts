@@ -13,6 +13,8 @@ export const PLACEHOLDER_WITH_PREFIX = /(\S{0,12}?)\s{0,3}(?:\$[\d/({<[]|\?|(?<!
 export const RANGE_PREFIX = /(?:(?<![@-])[<>]=?|!=|[-+]|\b(?:between|interval|offset|from|join))['"(]?$/i;
 /** Reads the database's own catalog, which has a row per table or connection. */
 export const READS_SYSTEM_CATALOG = /^\s*show\b|\b(pg_|information_schema)/i;
+/** A limit other than one row. In MySQL's `LIMIT 1, 20`, the 1 is an offset. */
+export const LIMIT_OF_SEVERAL = keywords(/\b(?:limit|fetch\s+first)\b(?!\s+(?:1\b(?!\s*[,+])|row\b))/i);
 /** A fragment of a limit clause. */
 export const LIMIT_KEYWORD = keywords(/\b(limit|fetch\s+first)\b/i);
 /** A limit with its count, in SQL or in a query string. */

@@ -13,6 +13,8 @@ import { safeEffectByProcedureName } from './requests/procedure.ts';
 import { addressText, hasSafeToRepeatUrl, isHarmlessByName } from './requests/safe-posts.ts';
 import { isReadModifyWrite, partsOfEffect, type SideEffect } from './side-effect.ts';
 import { costsMoney } from './stake.ts';
+import { earlierReadOf } from './statements/earlier-read.ts';
+import { isVersionedOverwrite } from './statements/operation.ts';
 import type { StatementColumn } from './statements/statement.ts';
 import { isRowStore } from './statements/store.ts';
 
@@ -35,11 +37,19 @@ export function harmOfRepeating(program: Program, effect: SideEffect, attempt: A
   const { repeated, operation } = effect;
   if (repeated === 'read') return { outcome: 'read' };
   if (repeated === 'write' && (operation === 'send' || (effect.guard !== 'version' && effect.guard !== 'unique-key'))) {
+    if (isVersionedOverwrite(program, effect)) return harmOfRepeating(program, withoutIncrements(program, effect), attempt, names);
     return harmOfWrite(program, effect, attempt, names);
   }
   if (hasFreshTarget(program, effect, attempt)) return { outcome: 'retargeted', key: 'per-attempt' };
   if (!isReadModifyWrite(effect)) return { outcome: repeated === 'unknown' ? 'unknown' : 'idempotent' };
   return { outcome: effect.guard === 'version' ? 'versioned' : 'recomputed', adds: addsToReadValue(effect) };
+}
+
+/** `SET credits = $2, version = version + 1` does its harm as an overwrite of `credits`. */
+export function withoutIncrements(program: Program, write: SideEffect): SideEffect {
+  const assignments = write.assignments.filter(({ relative }) => !relative);
+  const overwrite = { ...write, operation: 'overwrite', repeated: 'idempotent', assignments } as const;
+  return { ...overwrite, earlierRead: earlierReadOf(program, overwrite) };
 }
 
 function harmOfWrite(program: Program, effect: SideEffect, attempt: Attempt, names: Names): RepeatHarm {

@@ -69,7 +69,7 @@ it.each([
   ['api-m.paypal.com/v1/payments/payouts', 'sender_batch_header.sender_batch_id', 'body'],
   ['api.razorpay.com/v1/payouts', 'X-Payout-Idempotency', 'headers'],
   ['api.razorpay.com/v1/transfers', 'X-Transfer-Idempotency', 'headers'],
-  ['api.razorpay.com/v1/payments/1/refund', 'X-Refund-Idempotency', 'headers'],
+  ['api.razorpay.com/v1/payments/1/refund', 'receipt', 'body'],
   ['api.flutterwave.com/v3/transfers', 'reference', 'body'],
 ])('names and accepts only the field of %s', async (url, field, place) => {
   const post = (body: string, headers: string) =>

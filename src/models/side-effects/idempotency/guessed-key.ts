@@ -24,7 +24,7 @@ export function hasGuessedKey(program: Program, access: Access, attempt: Attempt
   return (
     columns.some(isNewId) &&
     !columns.some((column) => !isNewId(column) && isNamedAsKey(column.name)) &&
-    rejectionByUniqueKey(program, access).rejects !== 'yes'
+    rejectionByUniqueKey(program, access, attempt).rejects !== 'yes'
   );
 }
 

@@ -3,7 +3,7 @@ import { SURROGATE_KEY } from '../../../link/heuristics/index.ts';
 import { schemaName } from '../../../link/sql/index.ts';
 import { fieldIn, fieldsOf, isNullish, possibleValuesOf, type Program, type Ref } from '../../../link/values/index.ts';
 import type { Certainty } from '../holds/connections.ts';
-import { freshness } from '../requests/fresh-values.ts';
+import { freshness, type Attempt } from '../requests/fresh-values.ts';
 import { argumentsAt, passedValue } from '../statements/callback-uses.ts';
 import { schemaOf } from '../statements/models.ts';
 import type { Access } from '../statements/operation.ts';
@@ -58,9 +58,9 @@ export function mayFillMore(program: Program, { ref, callee, statement }: Access
   );
 }
 
-/** Whether a second run would insert a conflicting value. Nulls do not conflict. */
-export function repeatsValue(program: Program, { name, value, expression = '' }: StatementColumn): Certainty {
-  const isNew = freshness(program, value ?? expression);
+/** Whether a second run would insert a conflicting value. Nulls do not conflict. Without `attempt`, all code runs again. */
+export function repeatsValue(program: Program, { name, value, expression = '' }: StatementColumn, attempt?: Attempt): Certainty {
+  const isNew = freshness(program, value ?? expression, attempt);
   if (isNew === 'yes') return 'no';
   if (value === undefined) {
     const keyword = expression.toUpperCase();

@@ -1,5 +1,6 @@
 /** The table and the values by which a statement selects its record. */
-import { whereClause } from '../../../link/sql/index.ts';
+import { LOG_TABLE, tokenise } from '../../../link/heuristics/index.ts';
+import { whereClause, tableReference } from '../../../link/sql/index.ts';
 import { fieldsOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { BOUND_VALUE, boundSql } from '../../summaries/index.ts';
 import { argumentsAfterEntity } from './arguments.ts';
@@ -68,8 +69,10 @@ export function sqlInputs(program: Program, ref: CallRef): readonly Ref[] {
   });
 }
 
-/** The table, or else the name of the entity or model in the code. */
-export function tableNameOf({ ref, resource }: Access): string | undefined {
+/** The table, or else the name of the entity or model in the code. A log in SQL keeps its case, which separates its words. */
+export function tableNameOf({ ref, resource, statement: { sql } }: Access): string | undefined {
+  const written = sql === undefined ? '' : tableReference(sql);
+  if (written.toLowerCase() === resource.table && LOG_TABLE.test(tokenise(written).join(' '))) return written;
   return resource.table ?? receiverName(ref);
 }
 

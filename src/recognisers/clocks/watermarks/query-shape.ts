@@ -1,7 +1,7 @@
 /** The sort, limit and tie-break of a query, as far as its function shows them. */
 import { FILTER_CALLBACK, RETURNS_NO_FEED, TIE_BREAK_COLUMN } from '../../../link/heuristics/index.ts';
-import { callsNamed, contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
-import { EITHER_BOUND, ID_TIE_BREAK, LIMIT_KEYWORD, MODIFIES_ROWS, SELECTS_AGGREGATE } from '../../../link/sql/index.ts';
+import { argumentId, callsNamed, contains, isLiteral, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { EITHER_BOUND, ID_TIE_BREAK, LIMIT_KEYWORD, LIMIT_OF_SEVERAL, MODIFIES_ROWS, SELECTS_AGGREGATE } from '../../../link/sql/index.ts';
 import { stringsIn, type Program } from '../../../link/values/index.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { hasWords, isValueWithin } from '../code/values.ts';
@@ -36,6 +36,15 @@ export function breaksTies(program: Program, unit: FileUnit, span: Span): boolea
 
 export function isLimited(unit: FileUnit, span: Span): boolean {
   return hasText(unit, span, LIMIT_KEYWORD) || hasOption(unit, span, LIMITS);
+}
+
+/** A limit of one row makes a lookup, not a page. */
+export function hasPageSize(unit: FileUnit, span: Span): boolean {
+  const sizes = [
+    ...callsNamed(unit, LIMITS).map((call) => ({ span: call.span, value: argumentId(call, 0) })),
+    ...literalFieldsIn(unit).filter(({ key }) => LIMITS.includes(key)),
+  ];
+  return hasText(unit, span, LIMIT_OF_SEVERAL) || sizes.some((size) => contains(span, size.span) && !isLiteral(unit, size.value, 1));
 }
 
 /** Matches both `.skip(n)` and `{ skip: n }`. */

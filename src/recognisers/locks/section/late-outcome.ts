@@ -16,7 +16,6 @@ import {
   TIMESTAMP_COLUMN,
   TOKEN_REFRESH,
   tokenise,
-  VERSION_COLUMN,
 } from '../../../link/heuristics/index.ts';
 import { argumentId, isSameSyntax, nearestFunctionName } from '../../../link/ir/index.ts';
 import type { LateOutcome } from '../../../link/program-facts.ts';
@@ -26,7 +25,6 @@ import { calleeText, fieldsOf, type CallRef, type OperationCallee, type Program 
 import {
   argumentsAt,
   countsByOne,
-  earlierReadOf,
   hasSafeToRepeatUrl,
   isGenericSenderName,
   isNonIdempotent,
@@ -34,11 +32,12 @@ import {
   isReadModifyWrite,
   isRowStore,
   isWrite,
-  normaliseColumnName,
+  onlyAddsToVersion,
   receiverName,
   sharesResource,
   sideEffectsOfCalls,
   stakeOf,
+  withoutIncrements,
 } from '../../../models/side-effects/index.ts';
 import type { Access, Assignment, SideEffect } from '../../../models/side-effects/index.ts';
 import { unseenStore } from '../../../models/summaries/index.ts';
@@ -97,18 +96,6 @@ function spendsRefreshToken(program: Program, ref: CallRef, callee: OperationCal
 /** A late `SET epoch = epoch + 1` only makes the current holder's write fail. */
 function advancesToken(columns: readonly Assignment[]): boolean {
   return columns.length > 0 && columns.every(({ column }) => FENCING_COLUMN.test(column));
-}
-
-function onlyAddsToVersion(columns: readonly Assignment[]): boolean {
-  const added = columns.filter(({ relative }) => relative);
-  return added.length > 0 && added.every(({ column }) => VERSION_COLUMN.test(normaliseColumnName(column)));
-}
-
-/** `SET credits = $2, version = version + 1` does its harm as an overwrite of `credits`. */
-function withoutIncrements(program: Program, write: SideEffect): SideEffect {
-  const assignments = write.assignments.filter(({ relative }) => !relative);
-  const overwrite = { ...write, operation: 'overwrite', repeated: 'idempotent', assignments } as const;
-  return { ...overwrite, earlierRead: earlierReadOf(program, overwrite) };
 }
 
 function setsIntermediateState({ constant }: Assignment): boolean {
