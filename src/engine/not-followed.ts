@@ -29,7 +29,9 @@ export function notFollowedIn(counts: EntryCounts, { files, project }: Survey): 
   if (!isWhole) return undefined;
   const entries = counted.reduce((sum, { jobs }) => sum + jobs, routes);
   const isSparse = (size: number): boolean => size >= MANY_FILES && size > entries * FILES_PER_ENTRY;
-  if (!isSparse(paths.length) || !isSparse(paths.filter((path) => isService(project.packageOf(path))).length)) return undefined;
+  // Pages and components need no route.
+  const modules = paths.filter((path) => !/\.[jt]sx$/.test(path));
+  if (!isSparse(modules.length) || !isSparse(modules.filter((path) => isService(project.packageOf(path))).length)) return undefined;
   const some = entries === 1 ? 'only 1 route or job was' : `only ${entries} routes or jobs were`;
   const [found, missed] = entries === 0 ? ['no route or job was', 'them'] : [some, 'the rest'];
   return `${found} found in ${paths.length} server files. Webhook and job checks may miss ${missed}.`;

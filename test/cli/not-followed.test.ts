@@ -32,6 +32,7 @@ it.each(['desks.find()', 'ok, desks.show'])('counts routes that are given %s, al
 it.each([
   ['unknown middleware', routes(14, 'desks.guard, ok')],
   ['options after the handler', routes(14, 'ok, {}')],
+  ['SQL with parameters', "desks.get('SELECT 1', [id, 'active'], ok);".repeat(14)],
   ['nine routes', routes(9, 'desks.show')],
   ['less than half', routes(10, 'desks.show') + routes(11, 'ok')],
   ['a router of the project', `const own = { post(path, run) { app.post(path, run); } }; ${routes(14, 'ok', 'own')}`],
@@ -46,4 +47,10 @@ it('says that a whole, large service has few entry points', async () => {
   expect(await lineOf(service(routes(3, 'ok'), 59))).toBeUndefined();
   expect(await lineOf(service('', 48))).toBeUndefined();
   expect(await lineOf(service('', 59, { ...SERVICE, private: false, main: 'src/server.js', files: ['src'] }))).toBeUndefined();
+});
+
+it('says nothing of a site that has only pages', async () => {
+  const pages = Array.from({ length: 55 }, (_, n) => [`app/p${n}/page.tsx`, 'export default () => <p />;']);
+  const manifest = JSON.stringify({ ...SERVICE, scripts: { start: 'next start' }, dependencies: { next: '15', react: '19' } });
+  expect(await lineOf(scratch({ 'package.json': manifest, ...Object.fromEntries(pages) }))).toBeUndefined();
 });

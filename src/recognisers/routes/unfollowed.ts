@@ -54,7 +54,7 @@ function controllerActions(unit: FileUnit): readonly CallEvent[] {
     const [controller, method] = arrayElements(unit, action) ?? [];
     const text = (id: number | undefined): string | undefined => textOf(unit.value(id));
     const isPair = call.used !== 'awaited' && text(controller) === undefined && text(method) !== undefined;
-    return text(path) !== undefined && (isPair || CONTROLLER_ACTION.test(text(action) ?? ''));
+    return text(path)?.includes(' ') === false && (isPair || CONTROLLER_ACTION.test(text(action) ?? ''));
   });
 }
 

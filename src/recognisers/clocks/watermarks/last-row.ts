@@ -1,8 +1,8 @@
 /** Whether the code around a cursor takes it from the last row that it has read. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { LAST_ROW, RESUME_WORD } from '../../../link/heuristics/index.ts';
-import { ALIAS, contains, type FileUnit, type Span } from '../../../link/ir/index.ts';
-import type { Ref } from '../../../link/values/index.ts';
+import { LAST_ROW, PAGE_POSITION, RESUME_WORD, tokenise } from '../../../link/heuristics/index.ts';
+import { ALIAS, contains, usesOfValue, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
+import { namesInExpression, variableNamesOf, type Ref } from '../../../link/values/index.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import { findValues, hasWords, valueKind, valueNames } from '../code/values.ts';
 import { isListElement } from '../storage/record-sources.ts';
@@ -15,16 +15,28 @@ export function functionAround({ unit, id }: Ref): readonly { unit: FileUnit; sp
 }
 
 /** Matches `rows.at(-1).column`, `rows[rows.length - 1].column`, and `cursor = row.column`. */
-export function readsLastRow(unit: FileUnit, span: Span, column: string): boolean {
+export function lastRowReads(unit: FileUnit, span: Span, column: string): readonly ValueId[] {
   const isLast = (id: number): boolean => {
     const row = unit.value(id);
     if (row?.kind === 'member' && typeof row.property !== 'string') return valueKind(unit, row.property) === 'binary';
     return LAST_ROW.test(unit.callName(unit.callOf(id)));
   };
-  const reads = findValues(unit, (value, id) => {
+  return findValues(unit, (value, id) => {
     if (value.kind !== 'member' || !contains(span, value.span) || !isSameFieldName(String(value.property), column)) return false;
     const advancesCursor = isListElement(unit, value.object) && hasWords(RESUME_WORD, ...valueNames(unit, id));
     return advancesCursor || sourcesOf(unit, value.object, { edges: ALIAS }).ids.some(isLast);
   });
-  return reads.length > 0;
+}
+
+/** The last row's time is handed on as the next position, or under a name of the bound. One that is only shown continues nothing. */
+export function continuesFromLastRow(source: Ref, column: string): boolean {
+  const { unit } = source;
+  const own = namesInExpression(unit, source.id);
+  const isPosition = (name: string): boolean => own.includes(name) || tokenise(name).includes('next') || hasWords(PAGE_POSITION, name);
+  const reads = functionAround(source).flatMap(({ span }) => lastRowReads(unit, span, column).flatMap((id) => unit.value(id) ?? []));
+  if (reads.length === 0) return false;
+  const holders = findValues(unit, ({ span }) => reads.some((read) => contains(span, read.span)));
+  return holders.some((id) =>
+    [...variableNamesOf(unit, id), ...usesOfValue(unit, id).flatMap((use) => (use.as === 'property' ? use.key : []))].some(isPosition),
+  );
 }
