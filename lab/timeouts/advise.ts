@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { REQUEST_MS } from '../../src/catalog/advice.ts';
 import { sharedTimeouts } from '../../src/catalog/index.ts';
 import type { Form, Printed } from './form.ts';
 import { filesOf, MODULE, moduleOf } from './project.ts';
@@ -31,7 +32,7 @@ export interface Advice extends Pick<Printed, 'text' | 'ms'> {
 
 const CLI = path.resolve(import.meta.dirname, '../../dist/cli.js');
 const CLI_LIMIT_MS = 600_000;
-/** For advice that leaves the duration to its reader. */
+/** For advice that leaves the duration to its reader, and in place of the 30 s of a request, so that a trial is short. */
 const USUAL_MS = 5000;
 
 const race = (ms: number): string => `function race(call) {
@@ -55,13 +56,14 @@ export async function advise(forms: readonly Form[]): Promise<readonly (Advice |
 
 function givenSource({ wrong, explained, source }: Form): string | undefined {
   const module = sharedTimeouts.find(({ name }) => name === explained);
-  return module === undefined ? wrong?.source : source.replace(/^.*/, module.code);
+  return module === undefined ? wrong?.source : source.replace(/^.*/, module.code.replaceAll(String(REQUEST_MS), String(USUAL_MS)));
 }
 
 async function check(forms: readonly Form[]): Promise<readonly Finding[]> {
   const root = mkdtempSync(path.join(tmpdir(), 'lab-timeouts-'));
   try {
     writeFileSync(path.join(root, 'package.json'), JSON.stringify({ private: true, workspaces: ['*'] }));
+    writeFileSync(path.join(root, 'fallacies.config.json'), JSON.stringify({ suggestedTimeout: USUAL_MS }));
     for (const [index, form] of forms.entries()) {
       const name = `service-${index}`;
       mkdirSync(path.join(root, name));

@@ -1,4 +1,5 @@
 /** Modules that give every call of a library a timeout. `npm run lab -- timeouts` runs this code, and `explain` prints it. */
+import { REQUEST_MS } from './advice.ts';
 
 export interface SharedTimeout {
   /** The library's title in findings, which `fallacies explain` also takes. */
@@ -10,8 +11,8 @@ export interface SharedTimeout {
   readonly notes: readonly string[];
 }
 
-const FETCH_WRAPPER = `// TypeScript: (url: string | URL, init: RequestInit = {}, ms = 5000)
-export function fetchWithTimeout(url, init = {}, ms = 5000) {
+const FETCH_WRAPPER = `// TypeScript: (url: string | URL, init: RequestInit = {}, ms = ${REQUEST_MS})
+export function fetchWithTimeout(url, init = {}, ms = ${REQUEST_MS}) {
   const controller = new AbortController();
   const cancel = () => controller.abort(init.signal?.reason);
   if (init.signal?.aborted) cancel();
@@ -47,7 +48,7 @@ export const sharedTimeouts: readonly SharedTimeout[] = [
     code: `import axios from 'axios';
 
 export function createHttp(defaults = {}) {
-  const client = axios.create({ timeout: 5000, ...defaults });
+  const client = axios.create({ timeout: ${REQUEST_MS}, ...defaults });
   // The timeout alone does not end a response that keeps arriving slowly.
   client.interceptors.request.use((config) => {
     if (config.timeout) config.signal ??= AbortSignal.timeout(config.timeout + 100);
@@ -69,7 +70,7 @@ export const http = createHttp();
     summary: 'Use one got instance that has a request timeout',
     code: `import got from 'got';
 
-export const http = got.extend({ timeout: { request: 5000 }, retry: { limit: 0 } });
+export const http = got.extend({ timeout: { request: ${REQUEST_MS} }, retry: { limit: 0 } });
 `,
     notes: [
       'Replace got(…) with http(…). Pass a timeout for a payment or a slow call, and do not use it for a stream.',

@@ -45,7 +45,11 @@ export function settingsSchema(rules: readonly ConfigurableRule[]): Schema {
       additionalProperties: false,
       description: 'Severity and options by rule.',
     },
-    suggestedTimeout: { ...milliseconds, default: 5000, description: 'The timeout that suggestions and fixes write, in milliseconds.' },
+    suggestedTimeout: {
+      ...milliseconds,
+      description:
+        'The timeout that suggestions and fixes write, in milliseconds. By default, an HTTP request gets 30000 and a query 5000.',
+    },
     clients: {
       type: 'array',
       items: clientSchema,

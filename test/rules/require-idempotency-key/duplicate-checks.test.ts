@@ -34,7 +34,7 @@ describe('a webhook', () => {
     [
       'a claim that a failure releases',
       `if (!(await redis.set(event.id, '1', 'NX'))) return; try { ${MAIL} } catch (e) { await redis.del(event.id); throw e; }`,
-      '',
+      'hotspot',
     ],
     [
       'a duplicate error that returns',

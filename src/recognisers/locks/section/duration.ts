@@ -9,7 +9,7 @@ import { databaseFunctionOf, isRowStore } from '../../../models/side-effects/ind
 import { describeCallPath, describeOutgoingCall, isOutgoingTruncated, isStream, outgoingWithin } from '../../../models/summaries/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
 import { boundAround, type RemoteCallee } from '../../deadlines/index.ts';
-import { bodyTime, partTime, remoteTime, type Time } from '../../latency/index.ts';
+import { bodyTime, partTime, remoteTime, requestLoadOf, type Time } from '../../latency/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
 import { isLibraryRenewal, isRenewalByHolder } from './renewal.ts';
 
@@ -58,7 +58,12 @@ function describeDuration(
     const request = requests.find((candidate) => !isStream(candidate) && !isOwnQuery(program, candidate));
     return request !== undefined && isWaitedFor({ unit, call }) ? [describeOutgoingCall(program, unit, call, request)] : [];
   });
-  const duration = { ms, end, formula, waits, ...(truncated && { truncated }), ...(because !== undefined && { because }) };
+  const load = requestLoadOf(
+    program,
+    time,
+    steps.flatMap(({ requests }) => requests),
+  );
+  const duration = { ms, end, formula, waits, load, ...(truncated && { truncated }), ...(because !== undefined && { because }) };
   if (endless === undefined) return duration;
   const endlessCall = calleeText(endless.ref.unit, endless.ref.call);
   return {

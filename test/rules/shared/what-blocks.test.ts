@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgedBy } from '../support/outcome.ts';
+import { judgedBy } from '../../support/outcome.ts';
 
 const HEAD = `import axios from 'axios';
 import { Queue, Worker } from 'bullmq';

@@ -1,0 +1,41 @@
+/** Gives an ordinary HTTP request its duration, where the user has chosen none. */
+import { advisedMs, SHARE_OF_LIMIT, SLOW_MS, REQUEST_MS, withDuration } from '../../../src/link/index.ts';
+import type { DeadlineSite, FileSites, NewOption, Note, Remedy, RequestCeiling } from '../../../src/link/program-facts.ts';
+import { duration } from '../core/verdicts.ts';
+
+type Advice = Pick<Remedy, 'fix' | 'notes' | 'changes' | 'written' | 'needsDuration'>;
+type Site = Pick<DeadlineSite, 'location' | 'functionLimitMs'>;
+
+export const CEILING = 'Lower it if healthy calls are much faster.';
+
+/** Undefined for other calls, and if the code or the kind of request decides the duration. */
+export function ceilingAt(
+  sites: Pick<FileSites, 'requestCeilings'>,
+  { location, functionLimitMs = Infinity }: Site,
+  advice: Advice,
+): RequestCeiling | undefined {
+  if (advice.written !== undefined || advice.needsDuration === true || advisedMs(advice.fix) >= SLOW_MS) return undefined;
+  const ceiling = sites.requestCeilings?.find(
+    (one) => one.location.start.offset === location.start.offset && one.location.end.offset === location.end.offset,
+  );
+  // The platform's limit is applied later, with its own note.
+  return ceiling && ceiling.ms >= functionLimitMs * SHARE_OF_LIMIT ? { location, ms: REQUEST_MS } : ceiling;
+}
+
+export function withCeiling<T extends Advice>(advice: T, ceiling: RequestCeiling | undefined): T {
+  if (ceiling === undefined) return advice;
+  const { ms, within } = ceiling;
+  const timed = (option: NewOption): NewOption =>
+    option.value.kind === 'timeout' ? { ...option, value: { ...option.value, advisedMs: ms } } : option;
+  return {
+    ...advice,
+    fix: withDuration(advice.fix, ms),
+    changes: advice.changes?.map((change) => ({ ...change, options: change.options.map(timed) })),
+    ...(within && { notes: [...(advice.notes ?? []), noteOn(within)] }),
+  };
+}
+
+function noteOn({ kind, ms, location: { path, start } }: NonNullable<RequestCeiling['within']>): Note {
+  const tag = `${duration(ms)} ${kind}`;
+  return { tag, text: `It runs within the ${tag} at ${path}:${start.line}. If healthy calls need longer, raise both.` };
+}

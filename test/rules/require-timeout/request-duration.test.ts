@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { judgedBy } from '../../support/outcome.ts';
+import { fallacies } from '../../support/real-cli.ts';
+
+const HEAD = `import axios from 'axios'; import express from 'express'; import Redis from 'ioredis'; import timeout from 'connect-timeout';
+import { load } from './load.ts';
+const app = express(); app.listen(3000);
+const redis = new Redis({ commandTimeout: 100 });`;
+const LOAD = "import axios from 'axios'; export const load = () => axios.get('https://stock.acme.dev/levels');";
+const CLIENT = "import axios from 'axios'; const stock = axios.create(); export const load = () => stock.get('https://stock.acme.dev/a');";
+const RETRY = 'for (let attempt = 0; attempt < 4; attempt++) { try { await load(); break; } catch (error) { console.error(error); } }';
+
+const route = (body, before = '') => `app.post('/a', ${before} async (req, res) => { ${body} res.end(); });`;
+const locked = (seconds, body) =>
+  route(`if (!(await redis.set('lock:a', '1', 'EX', ${seconds}, 'NX'))) return res.end();
+    try { ${body} await redis.incrby('stock', 2); } finally { await redis.del('lock:a'); }`);
+const service = (code, load = LOAD, more = {}) =>
+  judgedBy('require-timeout', { 'src/index.ts': HEAD + code, 'src/load.ts': load, ...more });
+
+it.each([
+  ['alone', route('await load();'), 30_000],
+  ['under a long lease', locked(300, 'await load();'), 30_000],
+  ['under a short lease', locked(5, 'await load();'), 3900],
+  ['under a short lease, at its client', locked(5, 'await load();'), 3900, CLIENT],
+  ['twice under a lease', locked(10, 'await load(); await load();'), 3900],
+  ['retried under a lease', locked(20, RETRY), 3900],
+  ['beside a lease', locked(5, '') + route('await load();'), 30_000],
+  ['under the deadline of a route', route('await load();', "timeout('10s'),"), 8000],
+  ['retried under a deadline', route(RETRY, "timeout('60s'),"), 12_000],
+])('a request %s gets a timeout that fits', async (_, code, ms, load = LOAD) => {
+  const { root, findings } = await service(code, load);
+  const [{ fix, suggestion, unsafeSuggestion }] = findings;
+  expect(fix).toContain(`timeout: ${ms}\``);
+  expect(fix.includes('Lower it')).toBe(ms === 30_000);
+  expect((suggestion ?? unsafeSuggestion).title).toContain(`timeout: ${ms}.`);
+  expect((await fallacies(root, 'fix', '--unsafe')).stdout).not.toMatch(/^new /m);
+  const rules = ['require-timeout', 'no-timeout-inversion', 'no-lease-shorter-than-work'].flatMap((rule) => ['--rule', rule]);
+  expect((await fallacies(root, 'check', ...rules)).code).toBe(0);
+});
+
+it.each([2000, 5000, 60_000])('writes a suggestedTimeout of %i, even under a lease', async (suggestedTimeout) => {
+  const { findings } = await service(locked(3, 'await load();'), LOAD, { 'fallacies.config.json': JSON.stringify({ suggestedTimeout }) });
+  expect(findings[0].fix).toBe(`Set \`timeout: ${suggestedTimeout}\` in the config, the second argument of this call.`);
+});
+
+const READ = "try { await axios.get('https://a.acme.dev/a'); } catch (error) { return res.sendStatus(502); }";
+const WRITE = "await axios.patch('https://b.acme.dev/b');";
+
+it.each([
+  [READ, 'fallacies fix would close 1 of 1 finding.', 1],
+  [WRITE, 'fallacies fix --unsafe would close 1 of 1 finding.', 0],
+  [READ + WRITE, 'fallacies fix would close 1 of 2 findings, or 2 with --unsafe.', 1],
+])('check counts the edits for %s', async (body, line, safe) => {
+  const { root } = await service(route(body), 'export const load = 1;');
+  expect((await fallacies(root, 'check')).stdout).toContain(line);
+  expect((await fallacies(root, 'fix')).stdout.match(/^fixed /gm) ?? []).toHaveLength(safe);
+});
