@@ -1,7 +1,7 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
 import { withFileIfMethod } from '../../base/handler-name.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { enclosing, isInCatch, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
 import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../calls/index.ts';
@@ -27,8 +27,11 @@ export function repeatedWriteOf(
 ): RepeatedWrite {
   const { unit, call } = reached.effect.ref;
   const kind = kindOf(program, reached, repeated, names);
-  const isInLoop = (hop: CallRef): boolean => enclosing(hop.unit, hop.call).some(({ region }) => region.kind === 'loop');
-  const isLastNotice = kind === 'message' && isLast?.() === true && !repeated.some(isInLoop);
+  // A promise in a list is awaited together with other work.
+  const hasCompany = (hop: CallRef): boolean =>
+    (usesOfValue(hop.unit, hop.call.result).some((use) => use.as === 'element') && hop.call.used !== 'awaited') ||
+    enclosing(hop.unit, hop.call).some(({ region }) => region.kind === 'loop');
+  const isLastNotice = kind === 'message' && isLast?.() === true && !repeated.some(hasCompany);
   return { kind, call: shortName(reached.effect), location: locate(unit, call.span), ...(isLastNotice && { isLastNotice }) };
 }
 

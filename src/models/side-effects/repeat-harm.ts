@@ -37,7 +37,8 @@ export function harmOfRepeating(program: Program, effect: SideEffect, attempt: A
   const { repeated, operation } = effect;
   if (repeated === 'read') return { outcome: 'read' };
   if (repeated === 'write' && (operation === 'send' || (effect.guard !== 'version' && effect.guard !== 'unique-key'))) {
-    if (isVersionedOverwrite(program, effect)) return harmOfRepeating(program, withoutIncrements(program, effect), attempt, names);
+    const overwrite = isVersionedOverwrite(program, effect) ? withoutIncrements(program, effect) : undefined;
+    if (overwrite && !isReadModifyWrite(overwrite)) return harmOfRepeating(program, overwrite, attempt, names);
     return harmOfWrite(program, effect, attempt, names);
   }
   if (hasFreshTarget(program, effect, attempt)) return { outcome: 'retargeted', key: 'per-attempt' };

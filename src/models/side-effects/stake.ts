@@ -1,9 +1,9 @@
 /** What a write puts at stake. Severities, ranks and the review all ask here. */
-import { CACHE_MENTION, LAST_USE_FIELD, LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
-import { argumentIds, literalMembers, literalProperties } from '../../link/ir/index.ts';
+import { CACHE_WORD, LAST_USE_FIELD, LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, literalMembers, literalProperties } from '../../link/ir/index.ts';
 import type { ExposedCall, RepeatedWrite } from '../../link/program-facts.ts';
 import { calleeText, type Program } from '../../link/values/index.ts';
-import { moneyInNames, valueHeldIn } from '../money/index.ts';
+import { isInstrumentField, moneyInNames, valueHeldIn } from '../money/index.ts';
 import { functionNames, isQueued, type ReachedEffect } from './reached.ts';
 import { namesNotice, namesSideEffect } from './requests/effect-names.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
@@ -19,7 +19,7 @@ import { valueMovedBy } from './value-movement.ts';
 interface Stake {
   /** `message` goes to a person or a customer's system. `incidental` is a staff alert, a log, a cache or telemetry. `other` is not known. */
   readonly kind: Exclude<RepeatedWrite['kind'], 'bulk'>;
-  /** `moved`: a payment or a balance. `recorded`: a row such as an invoice. `related`: a request about payments that makes none. */
+  /** `moved`: a payment or a balance. `recorded`: an invoice or the like. `related`: any other request about payments. */
   readonly money?: 'moved' | 'recorded' | 'related';
 }
 
@@ -35,8 +35,11 @@ export function stakeOf(program: Program, reached: ReachedEffect, names = functi
   // An unresolved `setBalance(id, sum)` shows no columns, only its name.
   if (kind === 'payment' || (operation !== 'read' && valueHeldIn(callee.name) === 'balance')) return { kind, money: 'moved' };
   const target = callee.library.category === 'http' ? addressText(program, ref) : (resource.table ?? '');
-  if (purpose !== 'payments' && moneyInNames(calleeText(ref.unit, ref.call), target) === undefined) return { kind };
-  return { kind, money: isRowStore(program, ref, callee) ? 'recorded' : 'related' };
+  const members = calleeText(ref.unit, ref.call).split('.');
+  if (purpose !== 'payments' && moneyInNames(...members, target) === undefined) return { kind };
+  const created = members.slice(-2).filter((name) => !isInstrumentField(name.replace(/s$/, '')));
+  const isBooked = isRowStore(program, ref, callee) || (kind === 'creation' && moneyInNames(...created, target) !== undefined);
+  return { kind, money: isBooked ? 'recorded' : 'related' };
 }
 
 /** Whether a second write moves money, or books it again. */
@@ -47,7 +50,7 @@ function kindOf(program: Program, reached: ReachedEffect, purpose: ExposedCall['
   const { effect } = reached;
   const { ref, callee, operation, resource } = effect;
   if (purpose === 'telemetry' || purpose === 'cache' || isNoise(program, reached, names)) return 'incidental';
-  if (CACHE_MENTION.test(resource.table ?? '') || writesOnlyLastUse(effect)) return 'incidental';
+  if (tokenise(resource.table ?? '').some((word) => CACHE_WORD.test(word)) || writesOnlyLastUse(effect)) return 'incidental';
   if (purpose === 'mail' || callee.library.category === 'realtime') return 'message';
   // What a job or an event leads to is up to its consumer.
   if (purpose === 'key-value' || isQueued(reached)) return 'other';
@@ -78,11 +81,12 @@ export function isNoise(program: Program, reached: ReachedEffect, names = functi
 export const isLogTable = (table: string): boolean => LOG_TABLE.test(tokenise(table).join(' '));
 
 /** `keys.update({ where: { id }, data: { lastUsedAt: new Date() } })`: the next use writes it again. */
-export function writesOnlyLastUse({ ref: { unit }, assignments, statement: { verb, written, chain } }: Access): boolean {
-  const columns = [...assignments.map(({ column }) => column), ...written.map(({ name }) => name)];
+export function writesOnlyLastUse({ ref: { unit, call }, assignments, statement: { verb, written, chain } }: Access): boolean {
+  const outer = chain.flatMap(argumentIds);
+  const parsed = [...assignments.map(({ column }) => column), ...written.map(({ name }) => name)];
+  const columns = parsed.length > 0 ? parsed : literalProperties(unit, argumentId(call, 1)).map(({ key }) => key);
   if (verb !== 'other' || columns.length === 0 || !columns.every((column) => LAST_USE_FIELD.test(column))) return false;
   // A spread may bring other columns.
-  const outer = chain.flatMap(argumentIds);
   const objects = [...outer, ...outer.flatMap((id) => literalProperties(unit, id).map(({ value }) => value))];
   return objects.flatMap((id) => literalMembers(unit, id)).every(({ kind }) => kind === 'property');
 }

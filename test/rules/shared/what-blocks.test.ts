@@ -33,6 +33,16 @@ describe('a write under a lock', () => {
     ['high', 'const seen = await redis.get(`n:${data.a}`); await redis.set(`n:${data.a}`, Number(seen) + 1);'],
     ['high', "await stripe.paymentMethods.create({ type: 'card' });"],
     ['critical', 'await stripe.transfers.create({ amount: data.amount });'],
+    ['critical', 'await stripe.invoiceItems.create({ customer: data.id });'],
+    [
+      'high',
+      "const a = await redis.get(`n:${data.a}`), b = await redis.get(`n:${data.b}`); await redis.set(`n:${data.b}`, a + b, 'EX', 60);",
+    ],
+    [
+      'high',
+      `const order = await prisma.order.findUnique({ where: { id: data.id } }); if (order.sent) return;
+      ${MAIL} await prisma.order.update({ where: { id: data.id }, data: { sent: true } });`,
+    ],
     ['critical', 'await prisma.invoice.create({ data: { total: data.total } });'],
     ['high', 'await prisma.product.update({ where: { id: data.id }, data: { stock: { decrement: 1 } } });'],
   ])('is %s: %s', async (expected, body) => {
@@ -60,6 +70,7 @@ describe('an id from the clock', () => {
   it.each([
     ['low', 'await prisma.upload.create({ data: { id: `u-${Date.now()}` } });'],
     ['low', 'await prisma.upload.create({ data: { id: `${Date.now()}-${Math.floor(Math.random() * 100)}` } });'],
+    ['medium', 'await axios.post(process.env.GATEWAY, { order_id: `o-${Date.now()}`, gross_amount: 5 });'],
     ['medium', 'await prisma.payment.create({ data: { id: `p-${Date.now()}` } });'],
     ['medium', 'await prisma.order.create({ data: { paymentId: `p-${Date.now()}` } });'],
     ['medium', 'await stripe.transfers.create({ amount: 1 }, { idempotencyKey: `t-${Date.now()}` });'],
@@ -89,4 +100,14 @@ describe.each([
   ])('is %s: %s', async (expected, body) => {
     expect(await severityOf('require-idempotency-key', around(body))).toBe(expected);
   });
+});
+
+it.each([
+  ['quiet', 'title: data.title'],
+  ['high', 'balance: wallet.balance - data.sum'],
+])('a retried write beside a new version is %s: %s', async (expected, column) => {
+  const attempt = `const wallet = await prisma.wallet.findUnique({ where: { id: data.id } });
+    await prisma.wallet.update({ where: { id: data.id }, data: { ${column}, rowVersion: { increment: 1 } } });`;
+  const code = `import pRetry from 'p-retry'; ${route(`await pRetry(async () => { ${attempt} });`)}`;
+  expect(await severityOf('require-idempotency-key', code)).toBe(expected);
 });

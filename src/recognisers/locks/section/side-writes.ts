@@ -1,5 +1,5 @@
 /** Writes under a lock that are seldom the reason for it. */
-import { PUBLISH_COMMAND } from '../../../link/heuristics/index.ts';
+import { COMPLETION_COLUMN, PUBLISH_COMMAND, tokenise } from '../../../link/heuristics/index.ts';
 import { argumentId, isSameSyntax } from '../../../link/ir/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { repeatedWriteOf, type SideEffect } from '../../../models/side-effects/index.ts';
@@ -17,5 +17,12 @@ function copiesKey({ earlierRead: read, ref, resource: { key } }: SideEffect): b
   if (typeof read !== 'object' || read.ref.unit !== ref.unit || read.ref.call.function !== ref.call.function) return false;
   const isSameKey =
     read.resource.key?.exact === key?.exact || isSameSyntax(ref.unit, argumentId(read.ref.call, 0), argumentId(ref.call, 0));
-  return !isSameKey && !['binary', 'object', 'result'].includes(ref.unit.value(ref.call.arguments.at(-1)?.value)?.kind ?? '');
+  return (
+    !isSameKey &&
+    !ref.call.arguments.slice(1).some(({ value }) => ['binary', 'object', 'result'].includes(ref.unit.value(value)?.kind ?? ''))
+  );
 }
+
+/** Sets `sent` or `receiptSentAt`, so the lock is there to send once. */
+export const marksAsSent = ({ assignments }: SideEffect): boolean =>
+  assignments.some(({ column }) => tokenise(column).some((word) => COMPLETION_COLUMN.test(word)));
