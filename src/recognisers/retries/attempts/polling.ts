@@ -6,8 +6,8 @@ import { atomsOf, callsWithin, exitsOf, functionBody, guardsOf } from '../../../
 import type { Atom, Block, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { awaitedCall, callees, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { readsClock } from '../../../models/clock/index.ts';
+import { keywordsIn } from '../../../models/summaries/index.ts';
 import { asPropertyRead, awaitOperandsIn } from '../conditions/expressions.ts';
-import { keywordsIn } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { hasThrowStatement } from './failure-propagation.ts';
 import { outcomeOfTest } from './failure-test.ts';

@@ -14,9 +14,10 @@ import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { SELECT_ONE, withoutComments } from '../../../link/sql/index.ts';
 import { callees, effectOf, type Program } from '../../../link/values/index.ts';
+import { keywordsIn } from '../../../models/summaries/index.ts';
 import { endsInNotReadyError } from '../attempts/polling.ts';
 import { containsOffset } from '../conditions/expressions.ts';
-import { failureKeywords, keywordsIn } from '../conditions/keywords.ts';
+import { failureKeywords } from '../conditions/keywords.ts';
 import { messageTextsOf } from '../conditions/log-messages.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { testsOf, type Path } from '../conditions/path.ts';

@@ -5,10 +5,10 @@ import { atomsOf, callsNamed, contains, functionBody, isLiteral, operands, rootO
 import type { Atom, Block, CallEvent, FileUnit, LoopRegion, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { callees } from '../../../link/values/index.ts';
+import { keywordsIn } from '../../../models/summaries/index.ts';
 import { hasThrowStatement } from '../attempts/failure-propagation.ts';
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
-import { keywordsIn } from '../conditions/keywords.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
 import { boundOf } from '../iterations/bound.ts';
 import { changeOf } from '../iterations/changes.ts';
