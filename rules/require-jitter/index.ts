@@ -8,6 +8,9 @@ import type { RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'none' | 'branch' | 'contention';
 
+const IN_STEP =
+  'When many calls fail at once, as in a batch, a busy worker or a fleet of clients, they retry together and can overload the service.';
+
 export default defineRule<object, MessageId>({
   id: 'require-jitter',
   description: 'Require jitter in the delay between retry attempts.',
@@ -19,12 +22,12 @@ export default defineRule<object, MessageId>({
   messages: {
     none: {
       what: 'The delay between retry attempts has no jitter.',
-      why: 'Clients that fail together retry together, and can overload the service as it recovers.',
+      why: IN_STEP,
       fix: '{remedy}',
     },
     branch: {
       what: 'The retry delay at line {line} has no jitter.',
-      why: 'Clients that fail together retry together, and can overload the service as it recovers.',
+      why: IN_STEP,
       fix: '{remedy}',
     },
     contention: {
@@ -37,8 +40,22 @@ export default defineRule<object, MessageId>({
     schema: { type: 'object', properties: {}, additionalProperties: false },
     defaults: {},
   },
-  judge: ({ retries }) => retries.map(judgeRetry),
+  judge: ({ retries }) => retries.flatMap(judgeWithStarters),
 });
+
+/** A retry and the listeners that start it get one finding, at the first delay without jitter. Its edit covers the others too. */
+function judgeWithStarters(retry: RetryConstruct): readonly SiteVerdict<MessageId>[] {
+  const starters = retry.loopback === true ? [] : (retry.starters ?? []);
+  const verdicts = [judgeRetry(retry), ...starters.map(judgeRetry).filter(({ verdict }) => verdict === 'breaks' || verdict === 'unknown')];
+  const [first, ...others] = verdicts.filter((one) => one.verdict === 'breaks');
+  if (first === undefined || others.length === 0) return verdicts;
+  const changes = new Map([first, ...others].flatMap(({ delayChanges = [] }) => delayChanges).map((change) => [change.span[0], change]));
+  const related = [...(first.related ?? []), ...others.map(({ location }) => ({ location, message: 'this delay has no jitter either' }))];
+  return [
+    ...verdicts.filter(({ verdict }) => verdict !== 'breaks'),
+    { ...first, related, ...(first.delayChanges && { delayChanges: [...changes.values()] }) },
+  ];
+}
 
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, delay, jitter, stored } = retry;

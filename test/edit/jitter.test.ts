@@ -6,6 +6,7 @@ import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import plugin from '../../src/eslint/index.ts';
+import { checkJson } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -109,4 +110,36 @@ describe('jitter for a hand-written delay', () => {
     const [message] = new Linter({ cwd }).verify(code, config, join(cwd, 'a.js'));
     expect(message?.suggestions?.[0]?.fix).toEqual({ range: [start, start + 3], text });
   });
+});
+
+it.each([
+  ['3000', '3000', 2],
+  ['3000', '3000 * (1 + Math.random())', 2],
+  ['60_000', '3000', 1],
+  ['0', '3000', 1],
+])('fixes one finding for a wait of %s after a drop and %s after a failure', async (dropped, failed, jittered) => {
+  const { edited, stdout } = await fix(`import amqp from 'amqplib';
+    export async function connect() {
+      try { const link = await amqp.connect(process.env.BROKER); link.on('close', () => setTimeout(connect, ${dropped})); }
+      catch { setTimeout(connect, ${failed}); }
+    }`);
+  expect(edited.match(/Math\.random/g)).toHaveLength(jittered);
+  expect(stdout).toContain('Fixed 1 finding in 1 file. No findings left.');
+  expect(stdout).not.toContain('timeout');
+});
+
+it.each([
+  ['4.0.3', 'retry: 4', 1],
+  ['4.0.3', "jitter: 'equal'", 0],
+  ['4.0.3', "jitter: 'none'", 1],
+  ['4.0.3', "jitter: 'equal', backoffType: 'static'", 1],
+  ['3.2.1', "jitter: 'equal'", 1],
+])('advises the option of retry-axios %s until it works: %s', async (version, options, count) => {
+  const root = scratch({
+    'package.json': JSON.stringify({ dependencies: { axios: '1.7.0', 'retry-axios': version } }),
+    'a.js': `import axios from 'axios'; import * as rax from 'retry-axios';
+      export const api = axios.create(); api.defaults.raxConfig = { ${options} }; rax.attach(api);`,
+  });
+  const { findings } = await checkJson(root, '--rule', 'require-jitter');
+  expect(findings.filter(({ message }) => message.includes('`raxConfig`'))).toHaveLength(count);
 });

@@ -110,6 +110,8 @@ export interface RetryFacts {
     /** 'unknown' if the server computes the delay and we have not measured it. */
     readonly byDefault: boolean | 'unknown';
     readonly path?: string;
+    /** The option is `path` in an object that the call does not receive, and that is stored under the key `object`. */
+    readonly apart?: { readonly object: string; readonly path: string };
     /** The version that added the option. If absent, all versions that the entry covers have it. */
     readonly since?: { readonly package: string; readonly version: string };
     readonly on?: readonly (string | number | boolean)[];

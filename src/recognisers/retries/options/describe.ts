@@ -22,6 +22,7 @@ import { effectsRetriedBy, retriedCallbacks } from './retried-code.ts';
 import { limitFromStreamEnd, retryWhenSchedule } from './rxjs.ts';
 import { retryConfigOf, type OptionSite } from './site.ts';
 import { attemptsWithPredicate, limitFromSignal } from './stop-conditions.ts';
+import { separateJitter } from './separate-jitter.ts';
 import { withUncountedFailures } from './uncounted-failures.ts';
 
 /** A library retry that has been found, and the place at which to report it. */
@@ -48,6 +49,7 @@ export function describeOptionSite(program: Program, unit: FileUnit, span: Span,
   const retry: RetryConstruct = {
     ...fromOptions,
     ...(cannotAddJitter(site, config, fromOptions) && { jitter: { kind: 'unknown', reason: `${library.title} has no jitter option` } }),
+    ...separateJitter(program, site),
     ...delayAsLimit(program, site, fromOptions),
     ...unusedQueueBackoff(program, site, fromOptions),
     ...retryWhenSchedule(program, site),

@@ -76,7 +76,7 @@ export function pluginSkipsRequest(program: Program, plugin: OptionSite, request
 }
 
 /** The values of this key in all object literals of the file. */
-function valuesOfKey(unit: FileUnit, key: string | undefined): readonly ValueId[] {
+export function valuesOfKey(unit: FileUnit, key: string | undefined): readonly ValueId[] {
   if (key === undefined) return [];
   const members = unit.facts.values.flatMap((value) => (value.kind === 'object' ? value.members : []));
   return members.flatMap((member) => (member.kind === 'property' && member.key === key ? [member.value] : []));

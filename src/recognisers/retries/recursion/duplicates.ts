@@ -7,7 +7,7 @@ import type { RecursiveRetry } from './recognise.ts';
 /** Filters `retries`. `recognised` is a superset that identifies rotations, and includes the cycles dropped as periodic work. */
 export function withoutDuplicates(retries: readonly RecursiveRetry[], recognised: readonly RecursiveRetry[]): readonly RecursiveRetry[] {
   return withoutRotations(
-    retries.filter((retry) => !onlyStartsOtherRetry(retry, retries)),
+    retries.filter((retry) => retryStartedBy(retry, retries) === undefined),
     recognised,
   );
 }
@@ -43,16 +43,16 @@ function edgeSetKey({ chain, closing }: Cycle): string {
  * In `try { (await open()).on('close', connect); } catch { setTimeout(connect, ms); }`, the listener makes only the first
  * attempt after a disconnection. The timer makes the retries.
  */
-function onlyStartsOtherRetry({ unit, cycle }: RecursiveRetry, retries: readonly RecursiveRetry[]): boolean {
+export function retryStartedBy({ unit, cycle }: RecursiveRetry, retries: readonly RecursiveRetry[]): RecursiveRetry | undefined {
   const registration = cycle.chain.find(({ trigger }) => trigger === 'failed-event')?.call;
   return (
-    registration !== undefined &&
+    registration &&
     retries
       .filter(
         (other) =>
           other.cycle.start === cycle.start && !other.cycle.chain.some(({ trigger }) => trigger === 'failed-event' || trigger === 'event'),
       )
-      .some(({ retriedCalls }) => retriedCalls.some((call) => completesBefore(unit, call, registration.span[0])))
+      .find(({ retriedCalls }) => retriedCalls.some((call) => completesBefore(unit, call, registration.span[0])))
   );
 }
 
