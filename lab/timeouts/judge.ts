@@ -74,7 +74,7 @@ function harmOf(form: Form, trial: TrialName, control: Outcome, advised: Outcome
   if (UNANSWERED.includes(trial)) {
     // A short reply can trickle in whole.
     if (advised.end === 'ok' && control.end !== 'ok' && trial !== 'trickle') return 'false success';
-    const mustEnd = trial === 'silent' || trial === 'limit' || form.endsTrickle === true;
+    const mustEnd = ['silent', 'limit', form.cures, form.wrong?.harms].includes(trial) || form.endsTrickle === true;
     return advised.end === 'hangs' && mustEnd ? 'the call does not end' : undefined;
   }
   if (advised.end !== 'ok') return control.end === 'ok' || trial === form.cures ? `fails: ${advised.detail ?? 'hangs'}` : undefined;

@@ -71,6 +71,7 @@ const OTHERS = {
   'axios-0': 'npm:axios@0.21.4',
   consul: '2.0.1',
   'cross-fetch': '4.1.0',
+  dockerode: '5.0.1',
   'drizzle-orm': '0.45.4',
   dub: '0.73.5',
   etcd3: '1.1.2',

@@ -7,6 +7,8 @@ import { scratch } from '../support/scratch.ts';
 
 const CRASH = 'may end the process';
 const STORED = 'The promise is stored';
+/** The same hazard where the promise cannot reject, which only the edit names. */
+const KEPT_FALLBACK = 'promise is stored';
 const FILTER = 'selects errors by type';
 const PLAIN = 'plain';
 
@@ -60,7 +62,7 @@ const USES = [
   [CRASH, '(async () => { try { return load(url); } catch {} })();'],
   [CRASH, 'await new Promise(async (resolve) => resolve(await load(url)));'],
   [STORED, 'kept ??= load(url); return kept;'],
-  [STORED, 'kept ??= load(url).catch(() => null); return kept;'],
+  [KEPT_FALLBACK, 'kept ??= load(url).catch(() => null); return kept;'],
   [STORED, 'if (!cache.has(url)) cache.set(url, load(url)); return cache.get(url);'],
   [STORED, 'return (cache[url] ||= load(url));'],
   [STORED, 'const memo = (make) => (kept ??= make()); return memo(() => load(url));'],
@@ -74,7 +76,8 @@ const programOf = (request: string, use: string) =>
 async function expectEdit(root: string, expected: string) {
   const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
   expect(finding?.suggestion ? PLAIN : finding?.unsafeSuggestion?.reason).toContain(expected);
-  expect(finding?.message).toMatch(expected === PLAIN ? /^(?!.*caution)/ : expected);
+  if (expected === KEPT_FALLBACK) expect(finding?.message).not.toContain(expected);
+  else expect(finding?.message).toMatch(expected === PLAIN ? /^(?!.*caution)/ : expected);
 }
 
 describe('one slow response, then a healthy one', () => {

@@ -1,5 +1,5 @@
 /** General HTTP clients. */
-import { form, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
+import { form, mend, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
 import { CUTS_TRANSFER, SENDS_AGAIN } from './warnings.ts';
 
 const ITEM = "url + '/items/' + id";
@@ -24,6 +24,26 @@ const axiosStream = form(
   'http',
   ['axios'],
   [AXIOS, work(`const reply = await axios.get(${FLOW}, { responseType: 'stream', /*OPT*/ }); ${drain('reply.data')}`)],
+);
+
+const PIPE = "await new Promise((resolve, reject) => reply.data.pipe(file).on('finish', resolve).on('error', reject));";
+const axiosPipe = form(
+  'http',
+  ['axios'],
+  [
+    AXIOS,
+    `import { Writable } from 'node:stream'; import { pipeline } from 'node:stream/promises';
+    async function save(address) {
+      let text = '';
+      const file = new Writable({ write(chunk, _, done) { text += chunk; done(); } });
+      const reply = await axios.get(address, { responseType: 'stream', /*OPT*/ });
+      ${PIPE}
+      return text;
+    }
+    export async function read(id) { return await save(${ITEM}); }`,
+    work(`return await save(${FLOW});`),
+  ],
+  { cures: 'stall', follow: mend(/with `pipeline`/, PIPE, 'await pipeline(reply.data, file);') },
 );
 
 export const got: Form = form(
@@ -99,6 +119,8 @@ export const httpForms: Forms = {
     source: axiosStream.source.replace('responseType', "adapter: 'fetch', $&"),
     costs: { work: CUTS_TRANSFER },
   },
+  'axios-pipe': axiosPipe,
+  'axios-pipe: timeout alone': wrongCure(axiosPipe, 'timeout: 5000', 'stall'),
   request: form(
     'http',
     ['request'],

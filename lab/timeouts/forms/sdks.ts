@@ -142,6 +142,18 @@ const AI = `import { generateText, embed } from 'ai';
   const model = { specificationVersion: 'v3', provider: 'a', modelId: 'a', supportedUrls: {}, doGenerate: ask, doEmbed: ask };`;
 const TELEGRAM = "import Bot from 'node-telegram-bot-api'; const bot = new Bot('dummy', { baseApiUrl: url, /*OPT*/ });";
 
+const sendgrid = sdk(
+  ['@sendgrid/mail'],
+  `import sgMail from '@sendgrid/mail'; const mailer = new sgMail.MailService();
+  mailer.setApiKey('SG.dummy'); mailer.client.setDefaultRequest('baseUrl', url + '/'); /*OPT*/;`,
+  `mailer.send(${MAIL})`,
+  { follow: mend(/on this client/, '/*OPT*/', 'mailer/*CODE*/') },
+);
+
+const DOCKER = "import Docker from 'dockerode'; const docker = new Docker({ protocol: 'http', host, port });";
+const DOCKER_SIGNAL = 'abortSignal: AbortSignal.timeout(5000)';
+const dockerInspect = (getter: string): Form => sdk(['dockerode'], DOCKER, `docker.${getter}(id).inspect({ /*OPT*/ })`);
+
 export const otherSdkForms: Forms = {
   'googleapis: class': google('new calendar_v3.Calendar'),
   'slack-8': { ...slack, packages: ['slack-8'] },
@@ -200,12 +212,22 @@ export const otherSdkForms: Forms = {
     "import mailgun from 'mailgun-js'; const client = mailgun({ apiKey: 'dummy', domain: 'a', protocol: 'http:', host, port });",
     `client.messages().send(${MAIL})`,
   ),
-  sendgrid: sdk(
+  sendgrid,
+  'sendgrid: timeout of the default client': wrongCure(sendgrid, 'sgMail.setTimeout(5000)', 'silent'),
+  'sendgrid: default client': sdk(
     ['@sendgrid/mail'],
-    `import sendgrid from '@sendgrid/mail'; const sgMail = new sendgrid.MailService();
+    // The trials of one process would otherwise share that client, with its address and its timeout.
+    `import { createRequire } from 'node:module'; Object.assign(globalThis, { require: createRequire(import.meta.url) });
+    delete require.cache[require.resolve('@sendgrid/mail')]; delete require.cache[require.resolve('@sendgrid/mail/src/mail')];
+    const sgMail = require('@sendgrid/mail');
     sgMail.setApiKey('SG.dummy'); sgMail.client.setDefaultRequest('baseUrl', url + '/'); /*CODE*/;`,
     `sgMail.send(${MAIL})`,
   ),
+  dockerode: form('http', ['dockerode'], [DOCKER, readWrite('return await docker.getContainer(id).inspect({ /*OPT*/ });')]),
+  'dockerode: image': dockerInspect('getImage'),
+  'dockerode: image, signal alone': wrongCure(dockerInspect('getImage'), DOCKER_SIGNAL, 'silent'),
+  'dockerode: network': dockerInspect('getNetwork'),
+  'dockerode: network, signal alone': wrongCure(dockerInspect('getNetwork'), DOCKER_SIGNAL, 'silent'),
   pusher: sdk(
     ['pusher'],
     "import Pusher from 'pusher'; const client = new Pusher({ appId: '1', key: 'dummy', secret: 'dummy', host, port });",
@@ -214,6 +236,7 @@ export const otherSdkForms: Forms = {
   consul: sdk(['consul'], "import Consul from 'consul'; const client = new Consul({ host, port });", "client.kv.set('a', id)"),
   etcd3: sdk(['etcd3'], "import { Etcd3 } from 'etcd3'; const client = new Etcd3({ hosts: url, /*OPT*/ });", 'client.delete().key(id)', {
     server: 'etcd',
+    costs: { pause: /circuit breaker/, reset: /circuit breaker/ },
     isIdempotent: true,
   }),
   'nestjs-axios': sdk(

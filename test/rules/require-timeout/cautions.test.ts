@@ -23,6 +23,7 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-pooler': 'advice',
   'no-transaction': 'advice',
   'no-idle-connection': 'advice',
+  'no-circuit-breaker': 'advice',
   'small-payloads': 'advice',
   'timeout-signal': 'advice',
   'proven-form': 'advice',
@@ -40,6 +41,7 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-upload': onApi("await api.post('/parcels', new FormData());"),
   'no-download': { shown: `const get = (url) => fetch(url);\n${run('return (await get(url)).blob();')}` },
   'no-stream': onApi("await api.get('/a', { responseType: 'stream' });"),
+  'no-bare-pipe': 'advice',
   'no-long-poll': onApi("await api.get('/next?wait=30');"),
   'no-remote-job': onApi("await api.post('/run');"),
   'no-long-statement': {
@@ -57,7 +59,7 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-body-fallback': onLoad('return (await load()).json().catch(() => ({}));'),
   'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
   'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
-  'no-error-filter': { shown: `${LOAD} ${run("try { await load(); }\ncatch (error) { if (error.code !== 'A') throw error; }")}` },
+  'no-error-filter': { shown: `${LOAD} ${run("try { await load(); }\ncatch (error) { if (error.code !== 'ECONNRESET') throw error; }")}` },
   'no-skipped-entry': {
     guess: `${LOAD} const seen = new Map(); ${run('seen.delete(url); await load();\nseen.set(url, 1);')}`,
     hasPlace: true,

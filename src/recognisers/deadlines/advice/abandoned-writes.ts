@@ -12,7 +12,7 @@ import { isNamedAsRead } from '../../../models/side-effects/index.ts';
 import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardAt, hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { compensationOf } from './compensation.ts';
-import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
+import { checksCredentials, hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
 import { callbackResponses } from './streamed-responses.ts';
 
 /**
@@ -28,6 +28,8 @@ export function violatedByWrite(program: Program, ref: CallRef, reported: CallRe
   const isSafeToRepeat = (write: CallRef): boolean =>
     isIdempotent(program, write, callee) || hasStableKey(program, write, callee, repeated);
   if (writes.every(isSafeToRepeat)) return compensationOf(program, ref);
+  if (writes.every((write) => checksCredentials(program, write)))
+    return { ...hazardOfCall('read-only-post', ref, reported), isGuess: true };
   if (repeated !== undefined) return hazardAt('no-repeated-write', ref.unit, repeated);
   if (writes.every((write) => isNamedAsRead(program, callPathOf(write), callee))) return hazardOfCall('read-only-post', ref, reported);
   return hazardOfCall(readsId(program, ref) ? 'no-created-id' : 'no-keyless-write', ref, reported);

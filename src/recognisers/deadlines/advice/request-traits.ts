@@ -60,6 +60,14 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
   };
 }
 
+/** What becomes the address among these arguments: each of them, and its URL options. Empty if the address has a constant part. */
+export function dynamicAddressIn(program: Program, { unit, call, frame }: CallRef, positions: readonly number[]): readonly Ref[] {
+  const args = call.arguments.flatMap(({ value }, index): Ref[] => (positions.includes(index) ? [{ unit, id: value, frame }] : []));
+  const options = args.flatMap((arg) => flattenProperties(program, arg)).filter(({ path }) => [...urlOptions, 'path'].includes(path));
+  const urls = [...args, ...options.map(({ value }) => value)];
+  return urls.some((url) => constantParts(program, url).some((text) => text !== '')) ? [] : urls;
+}
+
 /** The properties of an object and of the objects in it, also through `JSON.stringify(…)`. */
 function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0): readonly Option[] {
   if (depth >= limits.deadlines.spreadDepth) return [];

@@ -49,7 +49,7 @@ function readsReceiverAsStream(unit: FileUnit, call: CallEvent): boolean {
 }
 
 /** `pipeline(…)` or `Readable.fromWeb(…)`, also when imported under an alias. */
-function takesStreams(unit: FileUnit, call: CallEvent): boolean {
+export function takesStreams(unit: FileUnit, call: CallEvent): boolean {
   const callee = unit.callee(call);
   const name = callee?.kind === 'import' ? callee.name : unit.methodName(call);
   return name === 'pipeline' || name === 'fromWeb';

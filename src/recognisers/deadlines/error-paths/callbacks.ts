@@ -24,11 +24,16 @@ export function stepsOfCallback(program: Program, carrier: ErrorCarrier): readon
   const fn = target.is === 'function' ? factsOf(target) : undefined;
   if (target.is !== 'function' || fn === undefined) return kind === 'listener' ? [] : ['known-error-path'];
   const error = fn.parameters[0]?.value;
-  const nodes = nodesOnError(target.unit, fn, fn.body).nodes;
+  const { nodes, leaves } = nodesOnError(target.unit, fn, fn.body);
   const isRead = error !== undefined && usesIn(target.unit).has(error);
-  if (kind === 'callback' && (!isRead || nodes.some((node) => needsResult(target.unit, fn, node))))
-    return [hazardAt('checked-callback', target.unit, fn.span)];
   const skipped = nodesIn(fn.body).filter((node) => !nodes.includes(node));
+  const needing = nodes.filter((node) => needsResult(target.unit, fn, node));
+  if (kind === 'callback' && (!isRead || needing.length > 0)) {
+    const hazard = hazardAt('checked-callback', target.unit, fn.span);
+    // `log(body); if (error) return;` does not go on.
+    const returnsEarly = isRead && leaves && skipped.length > 0 && !needing.some((node) => throwsWithoutResult(target.unit, fn, node));
+    return [returnsEarly ? { ...hazard, isGuess: true } : hazard];
+  }
   const cleanup = skippedCleanup(target.unit, fn, skipped, nodes);
   if (cleanup !== undefined) return [cleanup];
   return stepsOfHandler(
@@ -86,6 +91,15 @@ function needsResult(unit: FileUnit, fn: FunctionFacts, node: Node): boolean {
     barrier: (value, id) =>
       value.kind === 'result' || (value.kind === 'member' && value.optional) || truthOnError(unit, fn, id) !== undefined,
     matches: (_value, id) => results.includes(id),
+  }).found;
+}
+
+/** `response.statusCode` or `JSON.parse(body)`, in a node that needs the result. */
+function throwsWithoutResult(unit: FileUnit, fn: FunctionFacts, node: Node): boolean {
+  if (node.kind === 'call' && unit.callName(node) === 'parse') return true;
+  return flowsFrom(unit, inputsOf(node), {
+    edges: [...EXPRESSION, ...OBJECT, 'array'],
+    matches: (value) => value.kind === 'member' && !value.optional && truthOnError(unit, fn, value.object) === false,
   }).found;
 }
 

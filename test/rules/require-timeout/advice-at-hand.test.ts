@@ -1,0 +1,84 @@
+import { expect, it } from 'vitest';
+import { judgedBy } from '../../support/outcome.ts';
+import { fallacies } from '../../support/real-cli.ts';
+import { scratch } from '../../support/scratch.ts';
+
+const IMPORTS = "import axios from 'axios'; import request from 'request'; import { pipeline } from 'node:stream/promises';";
+const findingsIn = async (code: string) => (await judgedBy('require-timeout', code)).findings;
+const caught = (handler: string) => `try { await fetch(url); } catch (error) { ${handler} }`;
+const STREAM = "const { data } = await axios.get(url, { responseType: 'stream' });";
+
+it.each([
+  ['error type', false, caught("if (error.code === 'P2002') return;")],
+  ['error type', false, caught('if (axios.isAxiosError(error)) return;')],
+  ['error type', true, caught("if (error.name === 'AbortError') return;")],
+  ['error type', true, caught("switch (error.code) { case 'ECONNRESET': other(); case 'A': return; }")],
+  ['error type', true, `const isDown = (e) => e.code === 'ECONNREFUSED'; ${caught('if (isDown(error)) return;')}`],
+  ['ignored error', false, 'request.get({ url }, (error, reply, body) => { console.log(body); if (error) return; other(body); });'],
+  ['ignored error', true, 'request.get({ url }, (error, reply) => { console.log(reply.body); if (error) return; other(reply); });'],
+  ['compensation', false, "try { await axios.put(url); } catch { await axios.post(process.env.SLACK_URL, { text: 'down' }); }"],
+  ['compensation', false, "try { await axios.put(url); } catch { await axios.post('https://api.telegram.org/bot1/sendMessage'); }"],
+  ['compensation', true, "try { await axios.put(url); } catch { await axios.post('https://bank.io/refunds'); }"],
+  ['write', false, "await axios.post('https://id.io/login/oauth/access_token');"],
+  ['write', false, "await axios.post(url, new URLSearchParams({ grant_type: 'client_credentials' }).toString());"],
+  ['write', false, 'await axios.post(other.tokenEndpoint);'],
+  ['write', false, "await axios.post('https://id.io/recaptcha/api/siteverify');"],
+  ['write', true, "await axios.post('https://id.io/feed?access_token=a');"],
+  ['slow', false, 'await axios.post(url, { text: job.data.text });'],
+  ['slow', false, 'const tell = (text, to) => axios.post(to, { text }); await tell(job.data.text, url);'],
+  ['slow', true, 'const tell = (to, text) => axios.post(to, { text }); await tell(job.data.url, other);'],
+  ['slow', true, 'const tell = ({ to }) => axios.post(to); await tell(job.data);'],
+])('the note "%s" is printed (%s), and the edit held back: %s', async (tag, isPrinted, body) => {
+  const [finding = expect.unreachable()] = await findingsIn(`${IMPORTS} export async function handle(url, other, job) { ${body} }`);
+  expect([finding.tags?.includes(tag) ?? false, finding.suggestion]).toEqual([isPrinted, undefined]);
+});
+
+it.each([
+  ['madeAlike', 'return process.env.A ? new Redis(process.env.A) : new Redis(process.env.B);'],
+  ['sharedConnection', 'if (kept) return kept; const made = new Redis(process.env.A); kept = made; return made;'],
+  ['sharedConnection', 'return (kept ??= new Redis(process.env.A));'],
+])('says %s of the factory: %s', async (messageId, body) => {
+  const [finding] = await findingsIn(`import Redis from 'ioredis'; let kept; function open() { ${body} }
+    const a = open(), b = open(); export const next = () => a.blpop('a', 0), read = () => b.get('b');`);
+  expect(finding?.messageId).toBe(messageId);
+});
+
+it.each([
+  [0, 'docker.getContainer(id).inspect({ abortSignal: AbortSignal.timeout(5000) })'],
+  [1, 'docker.getImage(id).inspect({ abortSignal: AbortSignal.timeout(5000) })'],
+  [0, 'Promise.race([docker.getImage(id).inspect(), new Promise((_, reject) => setTimeout(reject, 5000))])'],
+])('has %i findings for %s', async (count, call) => {
+  const client = "import Docker from 'dockerode'; const docker = new Docker({ host: process.env.ENGINE });";
+  expect(await findingsIn(`${client} export const read = (id) => ${call};`)).toHaveLength(count);
+});
+
+it("names the cost of etcd3's edit, which is unsafe", async () => {
+  const [finding] = await findingsIn(
+    "import { Etcd3 } from 'etcd3'; const etcd = new Etcd3({ hosts: process.env.ETCD }); export const read = () => etcd.get('a').string();",
+  );
+  expect(finding?.suggestion).toBeUndefined();
+  expect(finding?.unsafeSuggestion?.reason).toContain('circuit breaker');
+});
+
+it.each([
+  ['CREATE INDEX by_buyer ON orders (buyer)', {}],
+  ['SELECT 1', { umzug: '3.8.0' }],
+])("keeps both warnings of a migration's pool: %s %j", async (sql, more) => {
+  const root = scratch({
+    'package.json': JSON.stringify({ dependencies: { pg: '8.13.0', ...more }, fallacies: { suggestedTimeout: 30_000 } }),
+    'a.js': `import pg from 'pg'; const pool = new pg.Pool({ host: 'db.shop' });
+      export async function prepare() { const client = await pool.connect(); await client.query('BEGIN'); await client.query('${sql}'); }`,
+  });
+  const { stdout } = await fallacies(root, 'fix', '--unsafe', '--rule', 'require-timeout');
+  expect(stdout).toMatch(/^fixed.*PgBouncer.*cut a migration/m);
+});
+
+it.each([
+  [true, `${STREAM} return data;`],
+  [true, "const api = axios.create(); (await api.get(url, { responseType: 'stream' })).data.pipe(file);"],
+  [false, `${STREAM} await pipeline(data, file);`],
+  [false, `${STREAM} for await (const chunk of data) file.write(chunk);`],
+])('advises pipeline (%s): %s', async (isAdvised, body) => {
+  const [finding] = await findingsIn(`${IMPORTS} export async function save(url, file) { ${body} }`);
+  expect(finding?.fix?.includes('`pipeline`')).toBe(isAdvised);
+});
