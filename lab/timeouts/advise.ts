@@ -4,7 +4,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { REQUEST_MS } from '../../src/catalog/advice.ts';
 import { sharedTimeouts } from '../../src/catalog/index.ts';
 import type { Form, Printed } from './form.ts';
 import { filesOf, MODULE, moduleOf } from './project.ts';
@@ -56,7 +55,7 @@ export async function advise(forms: readonly Form[]): Promise<readonly (Advice |
 
 function givenSource({ wrong, explained, source }: Form): string | undefined {
   const module = sharedTimeouts.find(({ name }) => name === explained);
-  return module === undefined ? wrong?.source : source.replace(/^.*/, module.code.replaceAll(String(REQUEST_MS), String(USUAL_MS)));
+  return module === undefined ? wrong?.source : source.replace(/^.*/, module.code.replaceAll(/\d{5}/g, String(USUAL_MS)));
 }
 
 async function check(forms: readonly Form[]): Promise<readonly Finding[]> {

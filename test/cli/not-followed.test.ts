@@ -50,7 +50,7 @@ it('says that a whole, large service has few entry points', async () => {
 });
 
 it('says nothing of a site that has only pages', async () => {
-  const pages = Array.from({ length: 55 }, (_, n) => [`app/p${n}/page.tsx`, 'export default () => <p />;']);
+  const pages = Array.from({ length: 55 }, (_, n) => [`app/p${n}/page.tsx`, 'export default () => <p />;'] as const);
   const manifest = JSON.stringify({ ...SERVICE, scripts: { start: 'next start' }, dependencies: { next: '15', react: '19' } });
   expect(await lineOf(scratch({ 'package.json': manifest, ...Object.fromEntries(pages) }))).toBeUndefined();
 });

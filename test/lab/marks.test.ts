@@ -3,6 +3,7 @@ import { markedBy } from '../../lab/hazards/cures/marks.ts';
 import { SCHEMA } from '../../lab/hazards/cures/payments.ts';
 import { sourcesOf } from '../../lab/hazards/cures/results.ts';
 import { PINNED } from '../../lab/hazards/examples.ts';
+import type { Review } from '../../src/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -13,7 +14,7 @@ async function reviewOf(name: string) {
     'migrations/schema.sql': SCHEMA,
     'package.json': JSON.stringify({ name: 'wallets', scripts: { start: `node marks/${name}.ts` }, dependencies: PINNED }),
   });
-  const { findings, guidelines } = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  const { findings, guidelines } = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review;
   return {
     ids: findings.filter(({ rule }) => ['no-early-ack', 'require-idempotency-key'].includes(rule)).map(({ messageId }) => messageId),
     verdicts: guidelines.flatMap(({ items }) => items).flatMap(({ id, verdict }) => (['3.4', '3.8'].includes(id) ? verdict : [])),

@@ -8,7 +8,7 @@ const TICKS_PER_SECOND = 100;
 function childSeconds(): number {
   if (process.platform !== 'linux') return 0;
   const afterName = readFileSync('/proc/self/stat', 'utf8').replace(/^.*\) /, '');
-  const [user, system] = afterName.split(' ').slice(13, 15).map(Number);
+  const [user = 0, system = 0] = afterName.split(' ').slice(13, 15).map(Number);
   return (user + system) / TICKS_PER_SECOND;
 }
 

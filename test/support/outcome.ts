@@ -9,7 +9,7 @@ export async function judgedBy(rule: string, source: string | Record<string, str
       .join('\n')
       .matchAll(/from '((?:@[\w-]+\/)?[\w-]+)['/]/g),
   ];
-  const dependencies = Object.fromEntries(imported.map(([, name]) => [name, '*']));
+  const dependencies = Object.fromEntries(imported.map(([, name = '']) => [name, '*']));
   const root = scratch({
     'package.json': JSON.stringify({ name: 'shop', private: true, type: 'module', scripts, dependencies }),
     ...files,

@@ -61,7 +61,7 @@ it('reports a logged failure behind a bare mark too, and says that the mark has 
   const { findings } = await judgedBy('no-early-ack', hook(row() + onFailure('console.error(error);')));
   expect(findings).toMatchObject([
     { messageId: 'markedFirst' },
-    { messageId: 'webhook', fix: expect.stringContaining('The mark at src/index.ts:6 has to go') },
+    { messageId: 'webhook', fix: expect.stringContaining('The mark at src/index.ts:6 has to go') as unknown },
   ]);
 });
 

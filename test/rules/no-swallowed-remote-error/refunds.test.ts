@@ -2,6 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import type { Review } from '../../../src/index.ts';
 import { judgedBy } from '../../support/outcome.ts';
 import { fallacies } from '../../support/real-cli.ts';
 
@@ -61,7 +62,7 @@ it.each([
 
 async function reviewOf(code: string) {
   const { root } = await judgedBy(RULE, code);
-  const review = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  const review = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Required<Review>;
   return { ...review, places: review.inventory.filter(({ kind }) => kind === 'write-on-failure') };
 }
 
@@ -69,7 +70,7 @@ it('is a high finding with no edit, which leads the review under its own title a
   const { findings, pageProblems, places } = await reviewOf(service(status('failed') + REFUND));
   const refund = findings.find(({ messageId }) => messageId === 'refunded');
   expect(refund).toMatchObject({ severity: 'high', rank: 1 });
-  expect(refund.suggestion ?? refund.unsafeSuggestion).toBeUndefined();
+  expect(refund?.suggestion ?? refund?.unsafeSuggestion).toBeUndefined();
   expect(pageProblems[0].id).toBe('refund-after-lost-reply');
   expect(places).toEqual([]);
 });
@@ -85,9 +86,9 @@ it.each([
 it('keeps the answer to the place that it replaces', async () => {
   const { root } = await judgedBy(RULE, service(REFUND));
   const settings = path.join(root, 'fallacies.config.json');
-  const review = async () => JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  const review = async () => JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Required<Review>;
   writeFileSync(settings, JSON.stringify({ rules: { [RULE]: 'off' } }));
-  const [, id] = /"id":"(\w+)","kind":"write-on-failure"/.exec(JSON.stringify(await review()));
+  const [, id = ''] = /"id":"(\w+)","kind":"write-on-failure"/.exec(JSON.stringify(await review())) ?? [];
   await fallacies(root, 'answer', id, '--dismiss', 'The provider reverses it.', '--by', 'payments team');
   rmSync(settings);
   const { findings, hotspotAnswers } = await review();

@@ -14,7 +14,7 @@ const route = (body, before = '') => `app.post('/a', ${before} async (req, res) 
 const locked = (seconds, body) =>
   route(`if (!(await redis.set('lock:a', '1', 'EX', ${seconds}, 'NX'))) return res.end();
     try { ${body} await redis.incrby('stock', 2); } finally { await redis.del('lock:a'); }`);
-const service = (code, load = LOAD, more = {}) =>
+const service = (code: string, load = LOAD, more = {}) =>
   judgedBy('require-timeout', { 'src/index.ts': HEAD + code, 'src/load.ts': load, ...more });
 
 it.each([
@@ -29,10 +29,10 @@ it.each([
   ['retried under a deadline', route(RETRY, "timeout('60s'),"), 12_000],
 ])('a request %s gets a timeout that fits', async (_, code, ms, load = LOAD) => {
   const { root, findings } = await service(code, load);
-  const [{ fix, suggestion, unsafeSuggestion }] = findings;
+  const { fix = '', suggestion, unsafeSuggestion } = findings[0] ?? {};
   expect(fix).toContain(`timeout: ${ms}\``);
   expect(fix.includes('Lower it')).toBe(ms === 30_000);
-  expect((suggestion ?? unsafeSuggestion).title).toContain(`timeout: ${ms}.`);
+  expect((suggestion ?? unsafeSuggestion)?.title).toContain(`timeout: ${ms}.`);
   expect((await fallacies(root, 'fix', '--unsafe')).stdout).not.toMatch(/^new /m);
   const rules = ['require-timeout', 'no-timeout-inversion', 'no-lease-shorter-than-work'].flatMap((rule) => ['--rule', rule]);
   expect((await fallacies(root, 'check', ...rules)).code).toBe(0);

@@ -21,7 +21,7 @@ const locked = (body) =>
   route(`if (!(await redis.set('lock:a', '1', 'EX', 60, 'NX'))) return res.end();
     try { ${body} } finally { await redis.del('lock:a'); }`);
 
-async function severityOf(rule, code) {
+async function severityOf(rule: string, code: string) {
   const { findings, outcome } = await judgedBy(rule, HEAD + code);
   return findings.map(({ severity }) => severity).join(' ') || outcome;
 }
