@@ -2,9 +2,9 @@
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { READING_FUNCTION } from '../../link/heuristics/index.ts';
 import { contains, endsAfter, EXPRESSION, guardsUpTo, type Guard } from '../../link/ir/index.ts';
-import type { Program } from '../../link/values/index.ts';
+import type { CallRef, Program } from '../../link/values/index.ts';
 import { functionNames, isNonIdempotent, isPostgrestQuery, type ReachedEffect } from '../../models/side-effects/index.ts';
-import { followFailure, type FailureFlow, type FailureHandler, type Known } from '../errors/index.ts';
+import { followFailure, followSuccess, type FailureFlow, type FailureHandler, type Known } from '../errors/index.ts';
 import type { Host } from './served-code.ts';
 import { onlyAsks, pathFromSite, type Step } from './steps.ts';
 
@@ -35,14 +35,25 @@ export function reactionsTo(
   const testsOutcome = ({ test }: Guard): boolean =>
     !shared.has(test) &&
     flowsFrom(unit, test, { edges: EXPRESSION, matches: ({ kind }, id) => id === request.site.call.result || kind === 'merge' }).found;
+  const needsFailure = (site: CallRef): boolean => {
+    const guards = guardsUpTo(unit, site.call, fn.id).filter(testsOutcome);
+    return guards.length > 0 && !surelyReaches(followSuccess(program, pathFromSite(request), fn.id), site, guards);
+  };
   return later.flatMap((step) => {
     const { call } = step.site;
     const isCertain = certainty.get(call);
     const handler = flow.handlers.find((one) => one.unit === unit && contains(one.span, call.span));
-    return isCertain !== undefined && (handler !== undefined || guardsUpTo(unit, call, fn.id).some(testsOutcome))
-      ? { step, flow, isCertain, handler }
-      : [];
+    return isCertain !== undefined && (handler !== undefined || needsFailure(step.site)) ? { step, flow, isCertain, handler } : [];
   });
+}
+
+/** The flow decides each of these guards in favour of the call. */
+function surelyReaches({ steps, undecided }: FailureFlow, { unit, call }: CallRef, guards: readonly Guard[]): boolean {
+  const open = undecided.flatMap(({ unit: own, region }) => (own === unit && region.kind === 'branch' ? region.test : []));
+  return (
+    steps.some(({ node, isCertain, isOptional }) => node === call && isCertain && !isOptional) &&
+    !guards.some(({ test }) => open.includes(test))
+  );
 }
 
 /** A request that is not just a question. */
