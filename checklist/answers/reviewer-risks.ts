@@ -1,9 +1,10 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
-import type { Hotspot, Severity, Stakes } from '../../rules/shared/core/finding.ts';
+import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import { guidelines } from '../guidelines/index.ts';
 import type { Item } from '../guidelines/item.ts';
 import { numberClash, numbersOf } from '../model/numbers.ts';
-import { placeOf } from '../model/place.ts';
+import { lineKey, placeOf } from '../model/place.ts';
 import type {
   Answer,
   AnswersFile,
@@ -41,7 +42,7 @@ type Description = Pick<
 
 /** An answer states neither. */
 const DEFAULT_HARM = { severity: 'medium', stakes: 'work' } as const;
-const SEVERITY_OF_HOTSPOT: Readonly<Record<Stakes, Severity>> = { money: 'high', work: 'high', request: 'medium', telemetry: 'low' };
+export const SEVERITY_OF_HOTSPOT = { money: 'high', work: 'high', request: 'medium', telemetry: 'low' } as const;
 
 export interface RecordedRisks {
   /** Drafts and stale ones included. */
@@ -196,7 +197,8 @@ function riskOf(entry: RiskEntry | Answer, reviewed: RiskScope, description: Des
   const { by, on, confirmedBy, proposed } = entry;
   const citations = citationsOf(entry);
   const places = [...hotspots, ...citations.map(placeOf)];
-  const [at = entry.at, ...also] = distinctLines([...hotspots, ...citations.filter(({ lost }) => !lost).map(placeOf)]);
+  const byLine = groupBy([...hotspots, ...citations.filter(({ lost }) => !lost).map(placeOf)], lineKey);
+  const [at = entry.at, ...also] = [...byLine.values()].map(([first]) => first);
   return {
     ...description,
     what: description.what.replace(/\s+/g, ' ').trim(),
@@ -213,10 +215,6 @@ function riskOf(entry: RiskEntry | Answer, reviewed: RiskScope, description: Des
     ...(proposed && { proposed }),
     ...(isStale(entry) && { stale: true }),
   };
-}
-
-function distinctLines(places: readonly Place[]): readonly Place[] {
-  return places.filter((place, index) => places.findIndex(({ path, line }) => path === place.path && line === place.line) === index);
 }
 
 function itemWithId(id: string): Item | undefined {

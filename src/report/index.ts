@@ -14,6 +14,7 @@ export { toMarkdownChecklist } from './review/item-table.ts';
 export { maskedSlice } from '../base/mask-secrets.ts';
 export { toMergedHtml, toMergedMarkdown } from './review/merged/formats.ts';
 export { outcomePhrase, sinceLines, sinceSentence } from './review/outcome.ts';
+export { progressCounts } from './review/checklist/work.ts';
 export { toRuleTable } from './check/rule-table.ts';
 export { toSarif } from './check/sarif.ts';
 export { toSummary } from './review/summary.ts';

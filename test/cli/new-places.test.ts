@@ -183,7 +183,7 @@ it('merges the progress of each report', async () => {
   record(root, { guidelines: { 1: { rating: 'met', why: 'Agreed.' } } });
   const older = { ...earlier, progress: undefined, repository: { name: 'older' } };
   const { stdout } = await fallacies(root, 'merge', stored(await review(root)), stored(older));
-  expect(stdout).toContain('2 places to check, 1 of 10 guidelines rated.');
+  expect(stdout).toContain('10 questions open, 1 of 10 guidelines rated.');
   expect(stdout).toMatch(/### older\n\n.+earlier release/);
   expect((await fallacies(root, 'merge', stored({ ...earlier, progress: { ...earlier.progress, rated: '<b>' } }))).code).toBe(2);
 });

@@ -91,7 +91,7 @@ describe('the HTML report', () => {
   it('has the ten guidelines, the counts and one list on its first screen, also without scripts', async () => {
     const page = await open(await blankHtml(), { viewport: { width: 1440, height: 900 }, javaScriptEnabled: false });
     expect(await page.locator('.tile').count()).toBe(10);
-    expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+10 places to check[^]+No outcome yet/);
+    expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+\d+ questions open[^]+No outcome yet/);
     expect((await page.locator('#start .badge:visible').allInnerTexts()).join()).toMatch(
       /^Critical(?:,Critical)*(?:,High)*(?:,To check)*$/,
     );
@@ -108,12 +108,23 @@ describe('the HTML report', () => {
       visited.add(await page.locator('.current').getAttribute('id'));
       await page.keyboard.press('Space');
       await page.keyboard.type('ok');
-      expect(await page.locator('#answered').innerText()).toBe(`${answered} of 10 answered`);
+      expect(await page.locator('.place[data-state=settled]').count()).toBe(answered);
     }
     expect(visited.size).toBe(10);
     expect(await page.locator('#tally-8').innerText()).toBe('All answered');
     await page.getByRole('button', { name: 'Next place' }).press('Enter');
     expect(await page.locator('#decision :focus').count()).toBe(1);
+  });
+
+  it('counts the open questions as the printed page does, and the ratings in its meter', async () => {
+    const [page, printed] = [await open(await blankHtml()), await open(await blankHtml(), { javaScriptEnabled: false })];
+    const counts = '#meter, #open-questions, .tally';
+    expect(await page.locator(counts).allInnerTexts()).toEqual(await printed.locator(counts).allInnerTexts());
+    const asked = await page.locator('.question').count();
+    expect(await page.innerText('#open-questions')).toBe(`${asked} questions open`);
+    await page.locator('#g10').getByLabel('Met', { exact: true }).check();
+    expect(await page.locator('#meter, #open-questions').allInnerTexts()).toEqual(['1 of 10 rated', `${asked - 1} questions open`]);
+    expect(await page.getAttribute('nav progress', 'value')).toBe('1');
   });
 
   it('objects to a rating of met until the serious problem is dismissed', async () => {

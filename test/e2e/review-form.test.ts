@@ -7,6 +7,7 @@ import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vi
 import { analyse } from '../../src/engine/analyse.ts';
 import { DEMO } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
+import { serviceWith } from '../support/inventory.ts';
 import { mailsProject } from '../support/mails-project.ts';
 import { placesOf, reviewOf } from '../support/places-project.ts';
 import { SHARING_ENV } from '../support/real-cli.ts';
@@ -70,6 +71,7 @@ const input = (page: Page, name: RegExp, label: string): Locator =>
     .getByLabel(new RegExp(`^${label}`))
     .first();
 const action = (page: Page, hasText: string): Locator => page.locator('#actions tr:visible', { hasText });
+const answered = (page: Page): Promise<number> => page.locator('.place:is([data-state=settled], [data-state=risk])').count();
 const status = (page: Page): Promise<string> => page.locator('#save').getByRole('status').innerText();
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
 const setFolds = (page: Page, isOpen: boolean): Promise<unknown> =>
@@ -136,7 +138,7 @@ it('imports what the chair fills in, shows it on the next page, and takes correc
   await setFolds(page, true);
   const shown = await page.locator('main').innerText();
   for (const word of ['Harmless', 'Lost', 'Clocks', 'Later']) expect(shown).toContain(`${word} ${MARKUP}`);
-  expect((await page.locator('#answered, #rated').allInnerTexts()).join()).toMatch(/^3 of \d+ answered.*10 of 10/);
+  expect([await answered(page), await page.innerText('#meter')]).toEqual([3, '10 of 10 rated']);
   expect(await page.locator('img, #leftovers li').count()).toBe(0);
   expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(14);
   expect(await input(page, FIX, 'Owner').inputValue()).toBe(`Bo ${MARKUP}`);
@@ -263,9 +265,9 @@ it('answers a group at once, except for a place with its own answer', async () =
 it('counts an answer once it is complete, and saves the others meanwhile, even without a name', async () => {
   const { page, root } = await start();
   await input(page, MEMORY, 'Fine').check();
-  expect(await page.innerText('#answered')).toMatch(/^0 of/);
+  expect(await answered(page)).toBe(0);
   await input(page, RACE, 'Risk').check();
-  expect(await page.innerText('#answered')).toMatch(/^1 of/);
+  expect(await answered(page)).toBe(1);
   await run(root, ['answer', '--stdin'], await save(page, ''));
   expect(await page.innerText('#save')).toMatch(/Saved 1 answer[^]+names no chair[^]+cancellations is kept.+Say why/);
   const { reviewerRisks, progress } = await reviewOf(root);
@@ -274,8 +276,21 @@ it('counts an answer once it is complete, and saves the others meanwhile, even w
   await showReview(page, root);
   await expectWaiting(page, input(page, MEMORY, 'Reason'), 'Say why');
   await page.keyboard.type('See [nowhere.ts:4]');
-  expect(await page.innerText('#answered')).toMatch(/^2 of/);
+  expect(await answered(page)).toBe(2);
   await record(page, root);
+});
+
+it("starts a risk from its place's severity", async () => {
+  const { page } = await start();
+  const root = serviceWith(`import express from 'express'; import Stripe from 'stripe';
+const stripe = new Stripe(process.env.KEY);
+express().post('/refund', async (req, res) => res.json(await stripe.refunds.create({ charge: req.body.id, amount: 5 }))).listen(80);`);
+  await showReview(page, root);
+  const place = page.locator('.place[data-under=runs-twice]');
+  await place.getByLabel('Risk', { exact: true }).check();
+  expect(await place.getByLabel('Severity').inputValue()).toBe('high');
+  await record(page, root);
+  expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high' }]);
 });
 
 it('lists a risk among the actions at once, and lets a later page correct it or take it back', async () => {
@@ -306,7 +321,7 @@ it('lists a risk among the actions at once, and lets a later page correct it or 
   expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ what: 'A double refund', owner: 'Cy', due: '2099-01-31' }]);
 
   await input(page, RACE, 'Risk').uncheck();
-  expect(await page.innerText('#answered')).toMatch(/^0 of/);
+  expect(await answered(page)).toBe(0);
   await record(page, root);
   expect(await action(page, 'A double refund').count()).toBe(0);
 });

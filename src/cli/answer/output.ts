@@ -3,7 +3,7 @@ import { isLost, type Review } from '../../../checklist/index.ts';
 import { formatPlace, idFor } from '../../answers/index.ts';
 import type { Entry, ImportPlan } from '../../answers/record/index.ts';
 import { joinNames } from '../../base/join-names.ts';
-import { outcomePhrase, sinceLines, sinceSentence, visible, wrap } from '../../report/index.ts';
+import { outcomePhrase, progressCounts, sinceLines, sinceSentence, visible, wrap } from '../../report/index.ts';
 import { changeAt, describePlace, type ListedPlace } from './changed-places.ts';
 import { codeExcerpt } from './code-excerpt.ts';
 import type { Drafts } from './drafts.ts';
@@ -177,13 +177,10 @@ export function skippedLines({ unchanged: { length }, conflicts, requests }: Imp
 }
 
 export function progressAsText(review: Review, width: number | undefined): string {
-  const { progress, guidelines } = review;
+  const { progress } = review;
   if (progress === undefined) return '';
-  const { places, rated, finished } = progress;
-  const answered = places.settled + places.risk;
-  const counts = `${answered} of ${answered + places.open} places answered, ${rated} of ${guidelines.length} guidelines rated`;
   const lines = [
-    `${finished ? 'The review is finished' : 'Progress'}: ${counts}, ${outcomePhrase(review)}.`,
+    `${progress.finished ? 'The review is finished' : 'Progress'}: ${progressCounts(review)}, ${outcomePhrase(review)}.`,
     sinceSentence(review),
     ...sinceLines(review).map((line) => `  ${line}`),
   ];

@@ -1,6 +1,5 @@
 /** What the meeting fills in: the ratings, the outcome and the owners. What is recorded ticks its box. */
 import type { Assignment, GuidelineReview, MeetingVerdict, Provenance, Rating, Review } from '../../../../checklist/index.ts';
-import { count } from '../../markdown-text.ts';
 import { actionTable } from '../actions.ts';
 import { authorOf, dueCell, ownerCell } from '../assignment.ts';
 import { contradiction, hasConclusion, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
@@ -11,7 +10,7 @@ import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
 import { finishedWork, NO_LONGER_FOUND } from './triage.ts';
-import { otherActions, workOf, workTitle } from './work.ts';
+import { otherActions, progressCounts, workOf, workTitle } from './work.ts';
 
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
@@ -49,18 +48,12 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
   );
 }
 
-/** `Progress: 3 of 59 places answered, 4 of 10 guidelines rated, no outcome yet.` */
+/** `Progress: 12 questions open, 4 of 10 guidelines rated, no outcome yet.` */
 export function progressLine(review: Review, markup: Markup): string {
-  const { progress, guidelines } = review;
+  const { progress } = review;
   if (progress === undefined) return '';
-  const { open, settled, risk } = progress.places;
-  const parts = [
-    open + settled + risk > 0 && `${settled + risk} of ${count(open + settled + risk, 'place')} answered`,
-    `${progress.rated} of ${guidelines.length} guidelines rated`,
-    markup.text(outcomePhrase(review)),
-  ];
   const lead = markup.strong(progress.finished ? 'Review finished:' : 'Progress:');
-  return spaced(lead, `${parts.filter(Boolean).join(', ')}.`, sinceLine(review, markup));
+  return spaced(lead, `${progressCounts(review)}, ${markup.text(outcomePhrase(review))}.`, sinceLine(review, markup));
 }
 
 /** Who gave the outcome, and why. */

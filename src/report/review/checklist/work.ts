@@ -1,6 +1,6 @@
 /** The open work of a review, and what each guideline has of it. Every format prints from these. */
-import type { Action, AgendaEntry, OpenWork, QuestionPlace, RankedRisk, Review } from '../../../../checklist/index.ts';
-import { workText, type Tally } from '../html/page/tally.ts';
+import type { Action, AgendaEntry, OpenWork, RankedRisk, Review } from '../../../../checklist/index.ts';
+import { questionsText, ratedText, workText, type Tally } from '../html/page/tally.ts';
 import type { Markup } from '../markup.ts';
 import { countEach, SEVERITIES } from '../phrases.ts';
 import { titleOf } from '../prose.ts';
@@ -15,7 +15,6 @@ export interface Glance {
   readonly number: number;
   readonly title: string;
   readonly work: readonly OpenWork[];
-  readonly places: readonly QuestionPlace[];
   readonly tally: Tally;
   /** Empty without a rating, or for a draft. */
   readonly rating: string;
@@ -45,17 +44,22 @@ export function otherActions({ actions = [], openWork = [] }: Review): readonly 
   return actions.filter(({ id, kind }) => kind !== 'reviewer-risk' && !openWork.some((work) => work.id === id));
 }
 
-function tallyOf(work: readonly OpenWork[], places: readonly QuestionPlace[]): Tally {
+function tallyOf(work: readonly OpenWork[], questions: Tally['questions']): Tally {
   const severities = (wanted: OpenWork['kind']): readonly string[] =>
     work.flatMap(({ kind, severity }) => (kind === wanted ? severity : []));
-  return { problems: severities('problem'), risks: severities('risk'), places: places.map(({ state }) => state), dismissed: 0 };
+  return { problems: severities('problem'), risks: severities('risk'), questions, dismissed: 0 };
 }
 
-export function totalOf({ openWork = [], pageQuestions = [] }: Review): Tally {
+export function totalOf(review: Review): Tally {
   return tallyOf(
-    openWork,
-    pageQuestions.flatMap(({ places }) => places),
+    review.openWork ?? [],
+    glancesOf(review).flatMap(({ tally }) => tally.questions),
   );
+}
+
+/** `12 questions open, 4 of 10 guidelines rated` */
+export function progressCounts(review: Review): string {
+  return `${questionsText(totalOf(review))}, ${ratedText(glancesOf(review).map(({ rating }) => rating))}`;
 }
 
 /** `1 critical, 2 high` */
@@ -75,14 +79,15 @@ export function workSentence(review: Review): string {
 export function glancesOf({ guidelines, openWork = [], pageQuestions = [] }: Review): readonly Glance[] {
   return guidelines.map(({ number, title, rating }) => {
     const work = openWork.filter((one) => one.guidelines.includes(number));
-    const places = pageQuestions.flatMap((question) => (question.guideline === number ? question.places : []));
     const signed = rating?.proposed ? undefined : rating;
+    const questions = pageQuestions
+      .filter(({ guideline, places }) => guideline === number && (places.length > 0 || signed === undefined))
+      .map(({ places }) => places.map(({ state }) => state));
     return {
       number,
       title,
       work,
-      places,
-      tally: tallyOf(work, places),
+      tally: tallyOf(work, questions),
       rating: signed?.rating ?? '',
       conflicts: signed?.contradictedBy?.length ?? 0,
     };

@@ -1,7 +1,7 @@
 /** Each report's outcome, counts and tiles, as its own page shows them. */
 import type { MergedReview } from '../../../../checklist/index.ts';
 import { glancesOf, severityCounts, totalOf, workSentence, type Glance } from '../checklist/work.ts';
-import { ratedText, ratingText, tileText, toCheckText } from '../html/page/tally.ts';
+import { questionsText, ratedText, ratingText, tileText } from '../html/page/tally.ts';
 import { filledTable, type Markup, type Section } from '../markup.ts';
 import { datedVerdict, sinceLine } from '../outcome.ts';
 import { capitalised } from '../phrases.ts';
@@ -21,7 +21,7 @@ export function serviceSection({ reports }: MergedReview, markup: Markup, drawTi
     const standing = spaced(
       meeting && !meeting.proposed ? badge(capitalised(datedVerdict(meeting)), TONES[meeting.verdict]) : badge('No outcome yet', 'n/a'),
       strong(spaced(review.nothingFound, workSentence(review))),
-      progress ? `${toCheckText(totalOf(review))},` : 'This report of an earlier release lists no places to check.',
+      progress ? `${questionsText(totalOf(review))},` : 'This report of an earlier release lists no questions.',
       `${ratedText(glances.map(({ rating }) => rating))}.`,
       progress?.finished && 'The review is finished.',
       meeting?.since && sinceLine(review, markup),

@@ -1,15 +1,14 @@
 /** Keeps the bar, the counts and the tiles in step with the states that the form sets. */
 import {
-  answeredText,
   conflictsWith,
   conflictText,
-  openPlaces,
+  meterText,
+  questionsText,
   ratedText,
   ratingText,
   severityText,
   tileText,
   tileTone,
-  toCheckText,
   workText,
   type Tally,
 } from '../page/tally.ts';
@@ -20,13 +19,16 @@ const places = all('.place');
 const problems = all('.problem');
 const chapters = all('.chapter[data-number]').map((section) => {
   const { number = '' } = section.dataset;
-  return { section, number, links: all(`a[data-of="rating G${number}"]`) };
+  const questions = all('[data-question]', section).map((card) => places.filter(({ dataset }) => dataset.under === card.dataset.question));
+  return { section, number, questions, links: all(`a[data-of="rating G${number}"]`) };
 });
+type Chapter = (typeof chapters)[number];
 const verdict = document.getElementById('verdict');
 const recordedVerdict = verdict?.dataset.state ?? '';
 
 const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-const valuesOf = (elements: readonly HTMLElement[], name: string): readonly string[] => elements.map(({ dataset }) => dataset[name] ?? '');
+const statesOf = (elements: readonly HTMLElement[]): readonly string[] => elements.map(({ dataset }) => dataset.state ?? '');
+const ratingOf = ({ links }: Chapter): string => links[0]?.dataset.state ?? '';
 
 function show(id: string, text: string): void {
   const element = document.getElementById(id);
@@ -34,17 +36,18 @@ function show(id: string, text: string): void {
 }
 
 /** The rows of the action table are the open work. */
-function tallyOf(actions: readonly HTMLElement[], asked: readonly HTMLElement[], dismissed: number): Tally {
+function tallyOf(actions: readonly HTMLElement[], asked: readonly Chapter[], dismissed: number): Tally {
   const severities = (kind: string): readonly string[] =>
     actions.flatMap(({ dataset }) => (dataset.kind === kind ? (dataset.severity ?? []) : []));
-  return { problems: severities('problem'), risks: severities('risk'), places: valuesOf(asked, 'state'), dismissed };
+  const questions = asked.flatMap((chapter) => chapter.questions.filter(({ length }) => length > 0 || ratingOf(chapter) === ''));
+  return { problems: severities('problem'), risks: severities('risk'), questions: questions.map(statesOf), dismissed };
 }
 
-/** Returns the guideline's rating. */
-function showChapter({ section, number, links }: (typeof chapters)[number], actions: readonly HTMLElement[]): string {
+function showChapter(chapter: Chapter, actions: readonly HTMLElement[]): void {
+  const { section, number, links } = chapter;
   const tally = tallyOf(
     actions.filter(({ dataset }) => dataset.guideline?.split(' ').includes(number)),
-    places.filter(({ dataset }) => dataset.under === number),
+    [chapter],
     problems.filter((problem) => section.contains(problem) && problem.dataset.state === 'dismissed').length,
   );
   const { state: rating = '', edited } = links[0]?.dataset ?? {};
@@ -55,18 +58,19 @@ function showChapter({ section, number, links }: (typeof chapters)[number], acti
   show(`tally-${number}`, tileText(tally));
   show(`rated-${number}`, ratingText(rating, conflicts));
   show(`conflict-${number}`, isStated ? '' : conflictText(conflicts));
-  return rating;
 }
 
 export function showProgress(): void {
   const actions = all('#actions [data-kind]:not([hidden])');
-  const total = tallyOf(actions, places, 0);
+  const total = tallyOf(actions, chapters, 0);
   show('open-work', workText(total));
   for (const severity of SEVERITIES) show(`open-${severity}`, severityText(severity, total));
-  show('rated', ratedText(chapters.map((chapter) => showChapter(chapter, actions))));
-  show('answered', answeredText(total));
-  show('to-check', toCheckText(total));
-  document.querySelector('nav progress')?.setAttribute('value', String(places.length - openPlaces(total)));
+  for (const chapter of chapters) showChapter(chapter, actions);
+  const ratings = chapters.map(ratingOf);
+  show('rated', ratedText(ratings));
+  show('meter', meterText(ratings));
+  show('open-questions', questionsText(total));
+  document.querySelector('nav progress')?.setAttribute('value', String(ratings.filter(Boolean).length));
   if (verdict === null) return;
   // The outcome of an earlier meeting stands until this one gives another.
   const outcome = verdict.dataset.edited === undefined ? recordedVerdict : (verdict.dataset.state ?? '');

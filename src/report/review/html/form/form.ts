@@ -17,6 +17,7 @@ import { h, render, type Child, type Html } from '../h.ts';
 import { actionsTable } from './actions.ts';
 import { dismissalList } from './dismissals.ts';
 import { formFields, NO_CONTROLS, type Controls, type Fields } from './fields.ts';
+import { severityFinder } from './severities.ts';
 
 export type { Controls };
 
@@ -51,9 +52,11 @@ const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with 
 export function htmlForm(review: Review, sources: FormSources | undefined, markup: Markup): Form {
   const fields = formFields(review, sources);
   const { controls } = fields;
+  const severityAt = severityFinder(review);
   return {
-    place: (place, guideline) => placeControls(place, guideline, fields),
-    group: (id, text, open) => controls({ kind: 'place', id, text, fills: open.map((place) => `place ${place.id}`) }, ANSWERS),
+    place: (place, guideline) => placeControls(place, guideline, severityAt([place]), fields),
+    group: (id, text, open) =>
+      controls({ kind: 'place', id, text, severity: severityAt(open), fills: open.map((place) => `place ${place.id}`) }, ANSWERS),
     problem: (problem) => problemControls(problem, fields),
     site: (problem, index) => siteControls(problem, index, fields),
     risk: (risk) =>
@@ -97,9 +100,14 @@ function saveButton(label: string): Html {
 }
 
 /** A place follows its risk if that is closed, or if the place has no answer of its own. */
-function placeControls({ id, at, text, state, risk }: QuestionPlace, guideline: number, fields: Fields): Controls {
+function placeControls(
+  { id, at, text, state, risk }: QuestionPlace,
+  guideline: number,
+  severity: string | undefined,
+  fields: Fields,
+): Controls {
   if (state === 'risk' ? !fields.isRecorded(`place ${id}`) : state === 'settled' && risk !== undefined) return NO_CONTROLS;
-  return fields.controls({ kind: 'place', id, text, where: placeLabel(at), guideline, risk: risk && `risk ${risk}` }, ANSWERS);
+  return fields.controls({ kind: 'place', id, text, where: placeLabel(at), guideline, severity, risk: risk && `risk ${risk}` }, ANSWERS);
 }
 
 /** Empty if the risk has a reviewer's texts, or if more than places rely on it. The import then leaves it open. */

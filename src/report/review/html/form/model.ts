@@ -20,6 +20,8 @@ export interface Field {
   readonly where?: string | undefined;
   readonly seen: string;
   readonly guideline?: number;
+  /** Of a place or a group: the severity with which its risk starts, if the analysis gives one. */
+  readonly severity?: string | undefined;
   /** The `data-of` of the elements that show its state, if that is not its key. */
   readonly shownBy?: readonly string[];
   /** Of a group: the keys of its open places. */

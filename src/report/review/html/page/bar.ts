@@ -1,8 +1,8 @@
 /** What the bar at the top holds for the checklist page. */
-import { glancesOf, totalOf } from '../../checklist/work.ts';
+import { glancesOf } from '../../checklist/work.ts';
 import { h, type Child } from '../h.ts';
 import type { PageContext } from './context.ts';
-import { answeredText, openPlaces } from './tally.ts';
+import { meterText } from './tally.ts';
 import { chapterLink } from './tiles.ts';
 
 export function pageLinks({ review }: PageContext): Child {
@@ -19,15 +19,12 @@ export function pageLinks({ review }: PageContext): Child {
   ];
 }
 
-export function pageTools({ review, form }: PageContext): Child {
-  const tally = totalOf(review);
-  const { length } = tally.places;
-  const meter = h('progress', { max: length, value: length - openPlaces(tally), 'aria-label': 'Places answered' });
+export function pageTools({ review, form, places }: PageContext): Child {
+  const ratings = glancesOf(review).map(({ rating }) => rating);
+  const meter = h('progress', { max: ratings.length, value: ratings.filter(Boolean).length, 'aria-label': 'Guidelines rated' });
   return [
-    length > 0 && [
-      h('span', { class: 'progress' }, h('span', { id: 'answered', 'aria-live': 'polite' }, answeredText(tally)), meter),
-      h('button', { type: 'button', id: 'next', class: 'live' }, 'Next place'),
-    ],
+    h('span', { class: 'progress' }, h('span', { id: 'meter', 'aria-live': 'polite' }, meterText(ratings)), meter),
+    places.size > 0 && h('button', { type: 'button', id: 'next', class: 'live' }, 'Next place'),
     form.saveButton(),
   ];
 }

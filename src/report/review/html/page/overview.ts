@@ -21,7 +21,7 @@ import { proseSection, titleBlock } from '../frame.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { PageContext } from './context.ts';
 import { placeBadge, sectionHead } from './parts.ts';
-import { ratedText, severityText, toCheckText, workText } from './tally.ts';
+import { questionsText, ratedText, severityText, workText } from './tally.ts';
 import { tile } from './tiles.ts';
 
 const NO_PROOF = 'Nothing here proves that a guideline is met.';
@@ -68,12 +68,7 @@ function counts({ review }: PageContext): Child {
       h('strong', { id: 'open-work' }, workText(total)),
       h('p', {}, bySeverity, h('span', { class: 'if-none' }, 'in the calls that the rules followed')),
     ),
-    h(
-      'div',
-      { class: 'stat' },
-      h('strong', { id: 'to-check' }, toCheckText(total)),
-      h('p', {}, h('i', { class: 'pip ring' }), 'you decide if each is safe'),
-    ),
+    h('div', { class: 'stat' }, h('strong', { id: 'open-questions' }, questionsText(total)), h('p', {}, 'to discuss before you rate')),
     h(
       'a',
       { class: 'stat', href: '#decision' },

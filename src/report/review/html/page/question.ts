@@ -1,7 +1,7 @@
 /** The card of a question, with the places at which the meeting answers it. */
 import type { LabelledLine, PageQuestion, QuestionPlace, Review } from '../../../../../checklist/index.ts';
 import { count } from '../../../markdown-text.ts';
-import { answerOf, arranged, newsAt, type OpenGroup } from '../../checklist/questions.ts';
+import { answerOf, arranged, groupLocations, newsAt, type OpenGroup } from '../../checklist/questions.ts';
 import { sinceBadge } from '../../outcome.ts';
 import { badge } from '../components.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
@@ -23,7 +23,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
   const kind = places.length > 0 ? badge(count(places.length, 'place'), 'review') : badge('Discuss', 'none');
   return h(
     'article',
-    { class: 'card question' },
+    { class: 'card question', 'data-question': question.id },
     h('header', {}, h('h3', {}, kind, ' ', question.question), hint && h('p', {}, words(hint)), pointers),
     firstRows(items, visible, title),
   );
@@ -31,7 +31,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
 
 function groupItem({ id, text, open }: OpenGroup, { form, markup, words }: PageContext): Html {
   const sentence = `${count(open.length, 'place')} ${text}`;
-  const locations = h('div', { class: 'cited' }, trusted([...new Set(open.map(({ at }) => markup.place(at)))].join(', ')));
+  const locations = h('div', { class: 'cited' }, trusted(groupLocations(open, markup)));
   return h('div', { class: 'item group' }, answerable(h('p', {}, words(sentence)), form.group(id, sentence, open), locations));
 }
 
@@ -50,7 +50,7 @@ export function placeItem({ place, question }: AskedPlace, context: PageContext)
   const body = [citedCode(cited, leads.has(id), context, callersFold(place, context)), record(answerOf(place, review, markup))];
   return h(
     'div',
-    { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.guideline },
+    { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.id },
     answerable(sentence, form.place(place, question.guideline), body),
   );
 }

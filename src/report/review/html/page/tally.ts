@@ -5,8 +5,8 @@ export interface Tally {
   readonly problems: readonly string[];
   /** That of each open risk. */
   readonly risks: readonly string[];
-  /** The state of each place. */
-  readonly places: readonly string[];
+  /** For each question, the states of its places. A rating answers the questions without places, so they are then left out. */
+  readonly questions: readonly (readonly string[])[];
   readonly dismissed: number;
 }
 
@@ -14,37 +14,40 @@ const BY_HARM = ['critical', 'high', 'medium', 'low'];
 
 const counted = (total: number, noun: string): string => `${total} ${noun}${total === 1 ? '' : 's'}`;
 
-export function openPlaces({ places }: Tally): number {
-  return places.filter((state) => state !== 'settled' && state !== 'risk').length;
+const isOpen = (state: string): boolean => state !== 'settled' && state !== 'risk';
+
+export function openQuestions({ questions }: Tally): number {
+  return questions.filter((states) => states.length === 0 || states.some(isOpen)).length;
 }
 
 function toneOf(tally: Tally): string {
   const worst = BY_HARM.find((severity) => tally.problems.includes(severity) || tally.risks.includes(severity));
-  return worst ?? (openPlaces(tally) > 0 ? 'review' : 'none');
+  return worst ?? (tally.questions.flat().some(isOpen) ? 'review' : 'none');
 }
 
 export function tileText(tally: Tally): string {
-  const { problems, risks, places, dismissed } = tally;
+  const { problems, risks, questions, dismissed } = tally;
   const parts = [
     problems.length > 0 && counted(problems.length, 'problem'),
     dismissed > 0 && `${dismissed} dismissed`,
     risks.length > 0 && counted(risks.length, 'risk'),
-    openPlaces(tally) > 0 && `${openPlaces(tally)} to check`,
+    openQuestions(tally) > 0 && counted(openQuestions(tally), 'question'),
   ];
-  return parts.filter(Boolean).join(' · ') || (places.length > 0 ? 'All answered' : 'Nothing seen either way');
+  return parts.filter(Boolean).join(' · ') || (questions.length > 0 ? 'All answered' : 'Nothing seen either way');
 }
 
-export function answeredText(tally: Tally): string {
-  return `${tally.places.length - openPlaces(tally)} of ${tally.places.length} answered`;
-}
-
-export function toCheckText(tally: Tally): string {
-  return `${counted(openPlaces(tally), 'place')} to check`;
+export function questionsText(tally: Tally): string {
+  return `${counted(openQuestions(tally), 'question')} open`;
 }
 
 /** `ratings` has an empty text for a guideline without one. */
 export function ratedText(ratings: readonly string[]): string {
   return `${ratings.filter(Boolean).length} of ${ratings.length} guidelines rated`;
+}
+
+/** The same in short, for the bar. */
+export function meterText(ratings: readonly string[]): string {
+  return `${ratings.filter(Boolean).length} of ${ratings.length} rated`;
 }
 
 /** `3 problems and 1 risk open` */

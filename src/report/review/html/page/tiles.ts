@@ -19,11 +19,8 @@ export function plainTile(glance: Glance): Html {
   return h('div', { class: 'tile', ...chapterLink(glance), href: undefined }, tileContent(glance, false));
 }
 
-function tileContent({ number, title, work, places, tally, rating, conflicts }: Glance, hasIds: boolean): Child {
-  const pips = [
-    ...work.map(({ kind, id, severity }) => h('i', { class: 'pip', 'data-tone': severity, 'data-of': `${kind} ${id}` })),
-    ...places.slice(0, MAX_PIPS + 1).map(({ id, state }) => h('i', { class: 'pip ring', 'data-of': `place ${id}`, 'data-state': state })),
-  ];
+function tileContent({ number, title, work, tally, rating, conflicts }: Glance, hasIds: boolean): Child {
+  const pips = work.map(({ kind, id, severity }) => h('i', { class: 'pip', 'data-tone': severity, 'data-of': `${kind} ${id}` }));
   return [
     h('span', { class: 'number' }, number),
     h('strong', {}, title),

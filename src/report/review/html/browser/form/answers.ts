@@ -3,7 +3,7 @@ import type { Field, Values } from '../../form/model.ts';
 import type { Edit } from './edit.ts';
 import { data, fields, prefilled } from './page-data.ts';
 import { edits, state, store } from './storage.ts';
-import { DEFAULT_SEVERITY, isBlank, isSame, labelOf, textOf } from './values.ts';
+import { isBlank, isSame, labelOf, severityOf } from './values.ts';
 
 type Listener = (keys: readonly string[]) => void;
 
@@ -65,7 +65,7 @@ export function change(key: string, changes: Values): void {
 }
 
 export function tick(key: string, choice: string): void {
-  const severity = textOf(valuesOf(key), 'severity') || DEFAULT_SEVERITY;
+  const severity = severityOf(valuesOf(key), fields.get(key));
   change(key, choice === 'risk' ? { choice, severity, sentence: fields.get(key)?.text } : { choice });
 }
 

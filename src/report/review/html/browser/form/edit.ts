@@ -1,7 +1,7 @@
 /** Judges an edit: whether it is complete, can be saved, or has reached the record. */
 import type { InputName, Kind, Values } from '../../form/model.ts';
 import { data, fields, lastImport, prefilled } from './page-data.ts';
-import { DEFAULT_SEVERITY, isBlank, isCorrection, isSame, namesOf, textOf } from './values.ts';
+import { isBlank, isCorrection, isSame, namesOf, severityOf, textOf } from './values.ts';
 
 /** The input of one field that differs from the record, or from a saved file. Browsers hold edits of earlier releases, so only add keys. */
 export interface Edit {
@@ -38,7 +38,7 @@ export function completed(edit: Edit): Values {
   const { kind, values, label } = edit;
   if (kind !== 'place' || values.choice !== 'risk') return values;
   const sentence = values.sentence ?? fields.get(keyOf(edit))?.text ?? label;
-  return { ...values, title: textOf(values, 'title') || sentence, severity: textOf(values, 'severity') || DEFAULT_SEVERITY };
+  return { ...values, title: textOf(values, 'title') || sentence, severity: severityOf(values, fields.get(keyOf(edit))) };
 }
 
 /** What the import would refuse. Such an edit waits on the page. */

@@ -5,7 +5,7 @@ import { discard, keep, valuesOf } from './answers.ts';
 import { completed, isOutdated, lackOf, type Edit, type Lack } from './edit.ts';
 import { data, fields } from './page-data.ts';
 import { edits } from './storage.ts';
-import { DEFAULT_SEVERITY, describe, labelOf, namesOf, plain, textOf } from './values.ts';
+import { describe, labelOf, namesOf, plain, severityOf, textOf } from './values.ts';
 import { button, labelledInput, type Input } from './widgets.ts';
 
 const slots = new Map<string, readonly HTMLElement[]>();
@@ -88,9 +88,10 @@ function showInputs(slot: HTMLElement, key: string, field: Field, names: readonl
   if (edit && isOutdated(edit) && isFirst) slot.append(warning(key, edit));
 }
 
-function showValue(input: Input, values: Values, { kind, text }: Field): void {
+function showValue(input: Input, values: Values, field: Field): void {
+  const { kind, text } = field;
   const name = input.name as InputName;
-  const value = name === 'severity' ? textOf(values, name) || DEFAULT_SEVERITY : (values[name] ?? '');
+  const value = name === 'severity' ? severityOf(values, field) : (values[name] ?? '');
   if (input.value !== value && !input.validity.badInput) input.value = value;
   if (name === 'why' && kind === 'risk') input.setAttribute('placeholder', values.choice === 'fixed' ? 'How it was fixed (optional)' : '');
   if (name === 'title' && kind === 'place') input.setAttribute('placeholder', plain(values.sentence ?? text));

@@ -17,6 +17,10 @@ export const plain = (text: string): string => text.replaceAll('`', '');
 export const labelOf = ({ where, text }: Field): string => plain(where ? `${where} ${text}` : text);
 export const textOf = (values: Values, name: keyof Values): string => (values[name] ?? '').replace(/\s+/g, ' ').trim();
 
+/** The chosen severity, or else that of the field's place. */
+export const severityOf = (values: Values, field: Field | undefined): string =>
+  textOf(values, 'severity') || (field?.severity ?? DEFAULT_SEVERITY);
+
 /** Its inputs correct what is recorded, and a box ends that. */
 export const isCorrection = (kind: Kind): boolean => kind === 'risk' || kind === 'dismissal' || kind === 'closure';
 
