@@ -16,7 +16,7 @@ export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'f
 /** The order decides between equal scores. Ids are stored in reports, so they do not change. */
 export const riskKinds = {
   'double-payment': {
-    title: 'A retried payment has no idempotency key',
+    title: 'A payment has no idempotency key',
     family: 'payments',
     impact: 'money',
     severity: 'critical',
@@ -588,4 +588,9 @@ const RISK_OF_RULE: ReadonlyMap<string, string> = new Map(
 /** The kind of risk that a rule's message reports. */
 export function riskOfRule(rule: string, messageId = ''): string | undefined {
   return RISK_OF_RULE.get(`${rule}/${messageId}`) ?? RISK_OF_RULE.get(rule);
+}
+
+/** The rules that report a kind of risk, or any kind. */
+export function rulesOfRisk(id?: string): readonly string[] {
+  return [...RISK_OF_RULE].flatMap(([rule, risk]) => ((id ?? risk) === risk ? rule.replace(/\/.*/, '') : []));
 }

@@ -64,6 +64,8 @@ export interface SinceMeeting {
   readonly risks?: readonly RiskSince[];
   /** An earlier release stored the outcome without its risks, so other open risks may have reopened too. */
   readonly risksUnknown?: true;
+  /** How many findings were open then and are fixed. Absent if none is, or if 0.12.0 or earlier stored the outcome. */
+  readonly fixed?: number;
 }
 
 /** An entry of `Review.reviewerRisks`. `text` is its title. It is also `reopened` if it was fixed, or if an acceptance has ended since. */

@@ -1,5 +1,6 @@
 import { withGuideline } from '../answers/item-of-place.ts';
 import type { GuidelineReview, Review } from '../model/review.ts';
+import type { Reviewed } from '../scope/reviewed.ts';
 import { risksAgainst } from '../sections/contradictions.ts';
 import { pageHides } from './hidden.ts';
 import { notesOf } from './notes.ts';
@@ -9,7 +10,7 @@ import { progressOf } from './questions.ts';
 import { sinceMeeting } from './since-meeting.ts';
 
 /** Adds the parts of the checklist page that follow from the rest of the review. `listed` is that of the outcome's entry. */
-export function withPage(review: Review, listed: string | undefined): Review {
+export function withPage(review: Review, listed: string | undefined, rulesAt: Reviewed['rulesAt'] = new Map()): Review {
   const reviewerRisks = review.reviewerRisks?.map((risk) => withGuideline(risk, review));
   const page: Review = {
     ...review,
@@ -20,7 +21,7 @@ export function withPage(review: Review, listed: string | undefined): Review {
     progress: progressOf(review),
   };
   const { conclusion } = page;
-  const since = sinceMeeting(page, listed);
+  const since = sinceMeeting(page, listed, rulesAt);
   const judged: Review = {
     ...page,
     openWork: openWorkOf(page),

@@ -1,24 +1,31 @@
 /**
  * What a review listed when its outcome was signed, as the outcome's `listed` stores it. Users store it, so the recipe is frozen:
- * `v1.OPEN.ANSWERED`, where each part is a sorted run of tokens of equal length. No token depends on a line number.
+ * `v2.OPEN.ANSWERED.TRACES`, where each part is a run of tokens of equal length. `v1` has no traces. No token depends on a line number.
  */
 import { hash } from 'node:crypto';
 import { groupBy } from '../../src/base/group-by.ts';
 import { namesSite } from '../answers/dismissals.ts';
+import { riskOfRule } from '../guidelines/risk-kinds.ts';
 import type { Evidence, QuestionPlace, Review, TriageEntry } from '../model/review.ts';
 import { placeKey } from '../risks/risk-sites.ts';
 import { findingsByPlace } from './problems.ts';
 
 const TOKEN_LENGTH = 6;
 const TOKEN = new RegExp(`[\\w-]{${TOKEN_LENGTH}}`, 'g');
-const FORMAT = new RegExp(`^v1\\.((?:${TOKEN.source})*)\\.((?:${TOKEN.source})*)$`);
+const TRACE = new RegExp(`(${TOKEN.source})`.repeat(4), 'g');
+const RUN = `\\.((?:${TOKEN.source})*)`;
+const FORMAT = new RegExp(`^v[12]${RUN}${RUN}(?:${RUN})?$`);
 
 export interface Listed {
   /** The places of problems, the open places of questions, and the open risks. Like places of a problem repeat a token. */
   readonly open: readonly string[];
   /** Those that were answered, dismissed, accepted or closed. */
   readonly answered: readonly string[];
+  readonly traces: readonly Trace[];
 }
+
+/** The token of a finding or hotspot, that of its rule and file, and those that outlast an edit and a rename of its function. */
+export type Trace = readonly [token: string, file: string, edited: string, renamed: string];
 
 /** What is recorded together with an outcome. */
 export interface MeetingAnswers {
@@ -39,7 +46,7 @@ export interface MeetingRisks {
   readonly own: readonly string[];
 }
 
-function tokenOf(...identity: readonly string[]): string {
+export function tokenOf(...identity: readonly string[]): string {
   return hash('sha256', identity.join('\n'), 'base64url').slice(0, TOKEN_LENGTH);
 }
 
@@ -59,6 +66,34 @@ export function placeTokens({ id, members = [] }: Pick<QuestionPlace, 'id' | 'me
 export function siteToken({ risk = '', fingerprint, path, note, what = note, listedAs }: Evidence): string {
   if (listedAs !== undefined) return listedAs;
   return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
+}
+
+/** A finding is known by the traits that the baseline compares, and a hotspot by its words. */
+export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
+  const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
+  return [
+    ...findings.map(({ rule, messageId, location, fingerprint, traits }): Trace => {
+      const { target = fingerprint, scope = '', code = '' } = traits ?? {};
+      const risk = riskOfRule(rule, messageId) ?? '';
+      return [tokenOf(risk, fingerprint), tokenOf(rule, location.path), tokenOf(risk, target, scope), tokenOf(risk, target, code)];
+    }),
+    ...[...groupBy(hotspots, ({ fingerprint }) => tokenOf(fingerprint))].map(([token, [{ source, location, question }]]): Trace => [
+      token,
+      tokenOf(source, location.path),
+      tokenOf(question),
+      token,
+    ]),
+  ];
+}
+
+/** The sites that a rule left undecided, or to another rule. They are only counted, by rule and file. */
+export function undecidedIn({ guidelines }: Review): readonly Trace[] {
+  const sites = guidelines
+    .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
+    .filter(({ rule, verdict, fingerprint }) => rule !== undefined && verdict !== 'holds' && fingerprint === undefined);
+  return [...groupBy(sites, ({ rule = '', path }) => tokenOf(rule, path))].flatMap(([file, own]) =>
+    [...new Set(own.map(placeKey))].map((): Trace => [file, file, file, file]),
+  );
 }
 
 function problemSites({ pageProblems = [], systemRisks = [], guidelines }: Review): readonly Evidence[] {
@@ -86,19 +121,25 @@ function listedIn(review: Review): Listed {
       ...acceptedOnce.map(siteToken),
       ...places.filter(({ state }) => state !== 'open').flatMap(placeTokens),
     ],
+    traces: [...tracesIn(review), ...undecidedIn(review)],
   };
 }
 
-function encoded({ open, answered }: Listed): string {
-  return ['v1', open.toSorted().join(''), [...new Set(answered)].sort().join('')].join('.');
+function encoded({ open, answered, traces }: Listed): string {
+  return ['v2', open.toSorted().join(''), [...new Set(answered)].sort().join(''), traces.flat().join('')].join('.');
 }
 
 /** Undefined if the text is damaged, or of a later release. */
 export function readListed(text: string | undefined): Listed | undefined {
-  const [, open, answered] = FORMAT.exec(text ?? '') ?? [];
-  return open === undefined || answered === undefined
-    ? undefined
-    : { open: open.match(TOKEN) ?? [], answered: answered.match(TOKEN) ?? [] };
+  const [, open, answered, rest = ''] = FORMAT.exec(text ?? '') ?? [];
+  if (open === undefined || answered === undefined) return undefined;
+  const traces = [...rest.matchAll(TRACE)].map(([, token = '', file = '', edited = '', renamed = '']): Trace => [
+    token,
+    file,
+    edited,
+    renamed,
+  ]);
+  return { open: open.match(TOKEN) ?? [], answered: answered.match(TOKEN) ?? [], traces };
 }
 
 /** The problems, places and risks of a review, in one line that is never empty. */
@@ -113,7 +154,7 @@ export function listedOn(review: Review): string {
 export function listedAfter(text: string, review: Review | undefined, given: MeetingAnswers): string | undefined {
   const before = readListed(text);
   if (before === undefined) return undefined;
-  const now = review ? listedIn(review) : { open: [], answered: [] };
+  const now: Omit<Listed, 'traces'> = review ? listedIn(review) : { open: [], answered: [] };
   const dismissed = (review ? problemSites(review) : []).filter((site) => given.dismissals.some((entry) => namesSite(entry, site)));
   const tokensOf = (ids: readonly string[]): readonly string[] => ids.map((id) => tokenOf(id));
   const { opened = [], closed = [], own = [] } = given.risks ?? {};
@@ -134,5 +175,5 @@ export function listedAfter(text: string, review: Review | undefined, given: Mee
   ];
   // Each answer takes one token, since like places share theirs.
   for (const token of answered) if (open.includes(token)) open.splice(open.indexOf(token), 1);
-  return encoded({ open, answered: [...before.answered.filter((token) => !withdrawn.has(token)), ...answered] });
+  return encoded({ ...before, open, answered: [...before.answered.filter((token) => !withdrawn.has(token)), ...answered] });
 }

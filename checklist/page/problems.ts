@@ -6,7 +6,6 @@ import { groupBy } from '../../src/base/group-by.ts';
 import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { Evidence, PageProblem, ProblemPlace, QuestionPlace, Review, SystemRisk } from '../model/review.ts';
-import { compareRisks } from '../risks/risk-score.ts';
 import { placeKey } from '../risks/risk-sites.ts';
 import { guidelineOfProblem } from '../sections/contradictions.ts';
 import { isSameCode, SAME_FACT } from './same-fact.ts';
@@ -20,16 +19,11 @@ export function problemsOf({ systemRisks = [], guidelines, findings, pageQuestio
     pageQuestions.flatMap(({ places }) => places),
     ({ kind }) => kind,
   );
-  const worstRank = (sites: readonly Evidence[], { severity }: SystemRisk): number | undefined =>
-    sites
-      .flatMap(({ fingerprint = '' }) => byFingerprint.get(fingerprint) ?? [])
-      .filter((finding) => finding.severity === severity)
-      .sort(compareUrgency)[0]?.rank;
   const fixed: (readonly string[])[] = [];
   return systemRisks
     .filter(({ practice }) => !practice)
-    .map((risk) => ({ ...risk, risk, rank: worstRank(findingsByPlace(risk, guidelines).flat(), risk) }))
-    .sort((a, b) => compareUrgency(a, b) || compareRisks(a, b) || a.id.localeCompare(b.id, 'en'))
+    .map((risk) => ({ ...risk, risk, rank: byFingerprint.get(risk.fingerprint ?? '')?.rank }))
+    .sort((a, b) => compareUrgency(a, b) || a.id.localeCompare(b.id, 'en'))
     .map(({ risk }) => {
       const sites = failingSites(risk, guidelines);
       let index = fixed.findIndex((lines) => lines[0] === lineKey(risk.at) && sites.every((site) => lines.includes(lineKey(site))));

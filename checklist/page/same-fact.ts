@@ -12,7 +12,7 @@ export const SAME_FACT: Readonly<Partial<Record<string, string>>> = {
   'floating-publish': 'unawaited-work',
   'swallowed-error': 'failure-continues',
   'early-ack': 'failure-continues',
-  'double-payment': 'duplicate-write',
+  'double-payment': 'keyless-payment',
 } satisfies Partial<Record<RiskId, string>>;
 
 /** Two functions that only share a helper are different code. */

@@ -1,7 +1,7 @@
 /** Ranks the analysis's risks and the reviewers' together, and marks the first few as `firstPage`. */
-import { compareHarm, compareStakes, SEVERITY_WEIGHT, type Priority } from '../../rules/shared/harm/ranking.ts';
+import { comesLast, compareHarm, compareStakes, SEVERITY_WEIGHT, type Priority } from '../../rules/shared/harm/ranking.ts';
 import type { UnrankedRisk } from '../answers/reviewer-risks.ts';
-import { riskKinds, type RiskKind } from '../guidelines/risk-kinds.ts';
+import { riskKinds, rulesOfRisk, type RiskKind } from '../guidelines/risk-kinds.ts';
 import { comparePlaces } from '../model/place.ts';
 import type { RankedRisk, SystemRisk } from '../model/review.ts';
 import { reaches, severities } from '../model/severity.ts';
@@ -58,7 +58,11 @@ function selectFirstPage(ordered: readonly Candidate[]): readonly Candidate[] {
 
 function deservesFirstPage(risk: Candidate): boolean {
   if (risk.severity === 'low' || risk.stakes === 'telemetry') return false;
-  return 'origin' in risk || (risk.score?.total ?? 0) >= FIRST_PAGE_SCORE;
+  return 'origin' in risk || (!isLastRisk(risk) && (risk.score?.total ?? 0) >= FIRST_PAGE_SCORE);
+}
+
+export function isLastRisk({ id, stakes }: SystemRisk): boolean {
+  return rulesOfRisk(id).some((rule) => comesLast({ rule, stakes }));
 }
 
 /** Answers share families, so that twenty of them do not crowd out everything else. */

@@ -13,7 +13,6 @@ export interface RiskSite {
   /** Undefined for the evidence of a check. */
   readonly judgement: Judgement | undefined;
   readonly finding: Finding | undefined;
-  readonly context: CodeContext | undefined;
   readonly service: ServiceModel | undefined;
   /** Several services import the code, and none was seen to call it. */
   readonly isUnattributed: boolean;
@@ -94,7 +93,6 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       evidence,
       judgement,
       finding: judgement && findingAt.get(findingKey(judgement.rule, judgement.location)),
-      context,
       service,
       isUnattributed,
       entries: [...entries.values()],

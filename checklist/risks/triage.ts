@@ -4,7 +4,7 @@ import { assignmentOf, isAssigned } from '../answers/assignment.ts';
 import { citationsOf, missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';
 import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
-import { riskKinds } from '../guidelines/risk-kinds.ts';
+import { riskKinds, rulesOfRisk } from '../guidelines/risk-kinds.ts';
 import { placeOf } from '../model/place.ts';
 import type { AnswersFile, Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
@@ -23,7 +23,8 @@ export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], re
   const siteOf = riskSites(reviewed);
   return entries.map((entry) => {
     const ofRisk = failures.filter(({ risk }) => risk === entry.id);
-    const target = findingTarget(entry, reviewed) ?? riskTarget(coveredBy(entry, ofRisk), (site) => headline(siteOf(site)));
+    const covered = selectsPlaces(entry) ? ofRisk.filter((site) => coversPlace(entry, site)) : ofRisk;
+    const target = findingTarget(entry, reviewed) ?? riskTarget(covered, (site) => headline(siteOf(site)));
     if (target) {
       const lapse = whyLapsed(entry, risks, reviewed.date);
       if (lapse === undefined) return { ...entry, target, ...outcomeOf(entry) };
@@ -33,6 +34,8 @@ export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], re
     }
     if (entry.service === undefined ? reviewed.isPartial : reviewed.hasPaths) return { ...entry, status: 'out-of-scope' };
     const title = ofRisk.length === 0 ? finishedTitle(entry, reviewed) : undefined;
+    const off = title && ruleTurnedOff(entry, reviewed);
+    if (off) return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} may not be fixed: ${off}.` };
     if (title !== undefined) return { ...entry, status: 'orphaned', noLongerFound: { title } };
     const reason = ofRisk.length > 0 ? 'cites no place of that risk' : 'matches no risk or finding of the analysis; it may be fixed';
     return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} ${reason}.` };
@@ -49,10 +52,20 @@ function finishedTitle(entry: TriageEntry, { findings }: Reviewed): string | und
   return `Finding ${printedId(entry.id)} in ${cited.path}`;
 }
 
+/** Names a rule that could have reported the entry's target, but did not run. A fingerprint does not tell its rule. */
+function ruleTurnedOff(entry: TriageEntry, { rulesAt }: Reviewed): string | undefined {
+  const isKind = entry.id in riskKinds;
+  const needed = rulesOfRisk(isKind ? entry.id : undefined);
+  for (const path of isKind ? rulesAt.keys() : citationsOf(entry).map((cited) => cited.path)) {
+    const off = needed.find((rule) => rulesAt.get(path)?.includes(rule) === false);
+    if (off !== undefined) return `${off} did not run on ${path}`;
+  }
+  return undefined;
+}
+
 /** An owner takes the whole risk. The lines of a stale dismissal or cover are out of date, so they select nothing. */
-function coveredBy(entry: TriageEntry, sites: readonly Evidence[]): readonly Evidence[] {
-  const selectsPlaces = (entry.dismissed ?? entry.risk) !== undefined && whyStale(entry) === undefined;
-  return selectsPlaces ? sites.filter((site) => coversPlace(entry, site)) : sites;
+function selectsPlaces(entry: TriageEntry): boolean {
+  return (entry.dismissed ?? entry.risk) !== undefined && whyStale(entry) === undefined;
 }
 
 function findingTarget({ id }: TriageEntry, { findings }: Reviewed): TriageTarget | undefined {
@@ -94,4 +107,12 @@ export function withTriage(risk: SystemRisk, triage: readonly TriageEntry[]): Sy
   const entry = triage.find(({ id, proposed }) => id === risk.id && proposed !== true);
   const proposedDismissal = proposedDismissalOf({ ...risk, ...risk.at, risk: risk.id }, triage)?.dismissed;
   return { ...risk, ...(entry && assignmentOf(entry)), ...(proposedDismissal !== undefined && { proposedDismissal }) };
+}
+
+/** The entries about a kind of risk. Only a dismissal or cover that is up to date keeps its places; the others concern all. */
+export function entriesNaming(id: string, file: AnswersFile): readonly Pick<TriageEntry, 'id' | 'places'>[] {
+  const { triage = [], decisions = [], actions = [], risks = [] } = file;
+  const named = [...[...decisions, ...actions].flatMap((entry) => entry.risks), ...risks.map(({ duplicateOf }) => duplicateOf)];
+  if (named.includes(id)) return [{ id }];
+  return triage.filter((entry) => entry.id === id).map((entry) => (selectsPlaces(entry) && !isAssigned(entry) ? entry : { id }));
 }

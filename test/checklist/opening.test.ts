@@ -50,9 +50,7 @@ describe('"Start here"', () => {
       ['invite', 1],
     ]);
     expect(violations('review', review)).toEqual([]);
-    expect(await page(root)).toMatch(
-      /Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+2\. \*\*A crash may leave work half done in `join`.+no common transaction[^#]+## Summary/,
-    );
+    expect(await page(root)).toMatch(/Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+## Summary/);
   });
 
   it('leaves out a settled place', async () => {
@@ -67,12 +65,11 @@ describe('"Start here"', () => {
 
 describe('the agenda', () => {
   const agendaIn = async (root: string) => (await json(root)).pageAgenda.map(({ kind, id, title }) => (kind === 'place' ? title : id));
-  const halfDone = (name: string) => `A crash may leave work half done in \`${name}\``;
   const code =
     `import { setTimeout as sleep } from 'node:timers/promises';\n${POOL}` +
     ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
 
-  it('fills up to three entries with lesser problems and then places, and replaces an answered one', async () => {
+  it('fills a short list with lesser problems', async () => {
     const root = service(
       code +
         handler(
@@ -80,12 +77,10 @@ describe('the agenda', () => {
           "for (let i = 0; i < 3; i++) try { return await fetch('https://a.acme.dev', { signal: AbortSignal.timeout(900) }); } catch { await sleep(100 * 2 ** i); }",
         ),
     );
-    expect(await agendaIn(root)).toEqual(['no-timeout', expect.stringMatching(/^[a-z-]+$/), halfDone('create')]);
-    await fallacies(root, 'answer', (await json(root)).pageAgenda[2].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
-    expect(await agendaIn(root)).toEqual(['no-timeout', expect.stringMatching(/^[a-z-]+$/), halfDone('join')]);
+    expect(await agendaIn(root)).toEqual(['no-timeout', 'retry-storm']);
   });
 
-  it('has no place where neither money nor another fact is', async () => {
+  it('has no place where no money moves', async () => {
     expect(await agendaIn(service(POOL + handler('join', WRITES)))).toEqual([]);
   });
 
@@ -93,9 +88,8 @@ describe('the agenda', () => {
     const review = await json(service(code));
     const systemRisks = review.systemRisks.map((risk) => ({ ...risk, coveredBy: ['slow-crm'], unaddressed: null }));
     const covered = withPage({ ...review, systemRisks }, undefined);
-    expect(toMarkdown({ ...covered, pageAgenda: pageAgenda(covered, [], review.startHere ?? []) })).toMatch(
-      /## Start here\n\n1\. \*\*A crash[^]+Covered by slow-crm.+\n.+AbortSignal/,
-    );
+    expect(pageAgenda(covered)).toEqual([]);
+    expect(toMarkdown({ ...covered, pageAgenda: pageAgenda(covered) })).toMatch(/Covered by slow-crm.+\n.+AbortSignal/);
   });
 });
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { toMarkdown } from '../../src/report/index.ts';
+import { DEMO } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -70,6 +71,41 @@ it('makes a payment with no key the first place to check', async () => {
   const ledger = `await prisma.ledger.create({ data: req.body });\nawait prisma.invoice.create({ data: req.body });`;
   const { pageAgenda } = await reviewOf(shop(['a', 'b', 'c'].map((name) => route(name, ledger)).join('') + route('pay', CHARGE)));
   expect(pageAgenda.find(({ kind }) => kind === 'place').text).toContain('no stable idempotency key');
+});
+
+it('shows a problem at its best-ranked finding, not at the one with most routes', async () => {
+  const weather = `const weather = () => fetch('https://weather.example.com/today');\n`;
+  const pay = route('pay', `await fetch('https://api.stripe.com/v1/checkout/sessions', { method: 'POST' });`);
+  const { pageAgenda, findings } = await reviewOf(
+    shop(weather + ['a', 'b', 'c'].map((name) => route(name, 'await weather();')).join('') + pay),
+  );
+  const [worst] = findings.filter(({ rule }) => rule === 'require-timeout').sort((a, b) => a.rank - b.rank);
+  expect(worst.location.start.line).toBe(21);
+  expect(pageAgenda.filter(({ at }) => at.line === 21)).toMatchObject([{ id: 'no-timeout' }]);
+});
+
+it('names a refund that nothing retries once, as a place to check', async () => {
+  const review = await reviewOf(
+    shop(route('returns', 'await stripe.refunds.create({ charge: req.body.charge, amount: req.body.amount });')),
+  );
+  expect(review.pageAgenda.filter(({ at }) => at.line === 8)).toMatchObject([{ kind: 'place' }]);
+  expect(review.openWork.map(({ id }) => id)).not.toContain('double-payment');
+});
+
+it('names a payment that the mesh retries once, as a problem', async () => {
+  const { pageAgenda } = JSON.parse((await fallacies(DEMO, 'review', '.', '--json', '--no-answers')).stdout) as Review;
+  expect(pageAgenda[0]).toMatchObject({ id: 'double-payment', also: [{ kind: 'place' }] });
+  expect(new Set(pageAgenda.map(({ at }) => `${at.path}:${at.line}`)).size).toBe(pageAgenda.length);
+});
+
+it.each([
+  ['failures', ['no-timeout', 'lost-update']],
+  ['balance', ['lost-update', 'no-timeout']],
+])('orders the lost update of %s alike in check and on the page', async (field, ids) => {
+  const root = shop(FAULTS[0].repeat(5) + FAULTS[1].replaceAll('failures', field));
+  expect((await reviewOf(root)).pageAgenda.map(({ id }) => id).filter((id) => ids.includes(id))).toEqual(ids);
+  const { stdout } = await fallacies(root, 'check', '--preset', 'all');
+  expect(/Fix first\n.+no-lost-update/.test(stdout)).toBe(field === 'balance');
 });
 
 it.each([

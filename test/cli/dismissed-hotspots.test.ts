@@ -17,7 +17,9 @@ app.post('/transfer', async (req, res) => { res.json(await stripe.transfers.crea
 );
 const DISMISS = ['answer', 'double-payment', '--dismiss', 'The gateway drops repeats.'];
 
-const project = () => scratch({ '.git/': '', 'design-review.yml': 'version: 1\nby: payments\n', ...FILES });
+/** The decision keeps the payments a problem, although nothing retries them. */
+const RECORD = 'version: 1\nby: payments\ndecisions: { keys: { question: Which key, risks: [double-payment] } }\n';
+const project = () => scratch({ '.git/': '', 'design-review.yml': RECORD, ...FILES });
 const openLines = (review: Review) => openHotspotsOf(review).map(({ location }) => location.start.line);
 
 async function review(root: string): Promise<Review> {

@@ -55,13 +55,16 @@ describe('Fix first', () => {
     const root = project({ ...copies('a', 4, add('user', 'visits')), 'src/b.js': add('user', 'likes'), 'src/c.js': add('page', 'visits') });
     expect(firstFixes(await output(root, '--preset', 'strict'))).toEqual([
       expect.stringMatching(/a0.js.+\(and 3 more\)$/),
+      expect.stringMatching(/b.js.+update$/),
       expect.stringMatching(/c.js.+update$/),
     ]);
   });
 
   it('puts a higher severity above higher stakes', async () => {
     const settings = JSON.stringify({ rules: { 'require-idempotency-key': { maxSeverity: 'medium' } } });
-    expect(firstFixes(await output(project({ ...files, 'fallacies.config.json': settings }))).at(-1)).toContain('src/pay.js');
+    expect(firstFixes(await output(project({ ...files, ...copies('a', 3, LOOKUP), 'fallacies.config.json': settings }))).at(-1)).toContain(
+      'src/pay.js',
+    );
   });
 
   it('opens the CI summary, which has one row for each cause', async () => {
@@ -78,14 +81,14 @@ describe('Fix first', () => {
     expect(firstFixes(await output(project(copies('a', 6, LOOKUP))))).toEqual([expect.stringMatching(/a0.js.+\(and 5 more\)$/)]);
   });
 
-  it('gives one sentence once, also where the calls are in different packages', async () => {
+  it('keeps different causes that have the same words', async () => {
     const packages = Object.fromEntries(
       ['a', 'b', 'c', 'd', 'e', 'f'].flatMap((name) => [
         [`${name}/package.json`, JSON.stringify({ name })],
         [`${name}/main.js`, LOOKUP],
       ]),
     );
-    expect(firstFixes(await output(project(packages)))).toHaveLength(1);
+    expect(firstFixes(await output(project(packages)))).toHaveLength(3);
   });
 
   it('leaves out low findings', async () => {

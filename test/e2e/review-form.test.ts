@@ -18,7 +18,7 @@ const MARKUP = '</script><img src=x onerror=alert(1)> "a" & b: #c';
 const MEMORY = /cancellations is kept/;
 const RACE = /checks orders\.status/;
 const SWALLOWED = /If bookParcel fails/;
-const FIX = /^A retried payment has no/;
+const FIX = /^A payment has no/;
 /** Signs the answers that name no chair. */
 const GIT_USER = { GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'user.name', GIT_CONFIG_VALUE_0: 'Grace' };
 
@@ -332,9 +332,9 @@ it('dismisses a problem or one of its places, corrects the reason, and reopens i
   await setFolds(page, true);
   await input(page, FIX, 'Dismiss').check();
   await expectWaiting(page, input(page, FIX, 'Reason'), 'Say why this is no problem');
-  expect(await action(page, 'A retried payment').count()).toBe(1);
+  expect(await action(page, 'A payment has no').count()).toBe(1);
   await page.keyboard.type('Test mode only, for now');
-  expect(await action(page, 'A retried payment').count()).toBe(0);
+  expect(await action(page, 'A payment has no').count()).toBe(0);
   await page.locator('.site').getByLabel('Dismiss').first().check();
   await page.keyboard.type('The mesh limits it');
   expect(await printed(page)).toMatch(/Test mode only[^]+The mesh limits it/);

@@ -41,7 +41,52 @@ describe('an assigned problem', () => {
   });
 });
 
+it.each([
+  ['no-timeout', { rules: { 'require-timeout': 'off' } }],
+  ['src/main.js:10', { rules: { 'require-timeout': 'off' } }],
+  ['no-timeout', { overrides: [{ files: ['src/main.js'], rules: { 'require-timeout': 'off' } }] }],
+])('%s is not fixed by the settings %j', async (id, settings) => {
+  const { root, run, review } = shop();
+  await run('answer', id, '--owner', 'pricing');
+  await run('answer', '--meeting', 'approved');
+  write(root, 'fallacies.config.json', JSON.stringify(settings));
+  const { triage, conclusion } = await review();
+  expect(triage[0].noLongerFound).toBeUndefined();
+  expect(triage[0].problem).toContain('require-timeout did not run');
+  expect(conclusion.meeting.since.fixed).toBeUndefined();
+});
+
 describe('after an outcome', () => {
+  const CALL = "await fetch(listener.url, { method: 'POST' });";
+  const ANNOUNCE = `app.post('/announce', async function announce(req, res) {
+  for (const listener of req.body.listeners) {
+    ${CALL}
+  }
+  await fetch('https://api.stripe.com/v1/charges', { method: 'POST', body: req.body });
+  res.end();
+});`;
+
+  it('added timeouts are fixes, and make nothing else at their calls new', async () => {
+    const { root, run, review, brief } = shop(ANNOUNCE);
+    await run('answer', '--meeting', 'approved');
+    for (const option of ["method: 'POST' }", 'body: req.body }'])
+      edit(root, 'src/main.js', option, `signal: AbortSignal.timeout(5000), ${option}`);
+    expect(await brief()).toContain('No open problem or place is new or reopened since. 2 places were fixed.');
+    expect(violations('review', await review())).toEqual([]);
+  });
+
+  it.each([
+    ['a renamed function', 'function announce', 'function tell', false],
+    ['options that cannot be read', "{ method: 'POST' }", 'globalThis.options', false],
+    ['a copy of a call', CALL, `${CALL}\n${CALL}`, true],
+  ])('nothing is fixed by %s', async (_name, from, to, isNew) => {
+    const { root, run, review } = shop(ANNOUNCE);
+    await run('answer', '--meeting', 'approved');
+    edit(root, 'src/main.js', from, to);
+    const { fixed, problems } = (await review()).conclusion.meeting.since;
+    expect([fixed, problems.length > 0]).toEqual([undefined, isNew]);
+  });
+
   it('a reopened risk and a new one are changes, but not one that was raised with it', async () => {
     const { root, run, review, brief } = shop();
     await run('answer', ...SOLD_TWICE, '--fixed');

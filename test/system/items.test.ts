@@ -162,9 +162,9 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
   ],
   '3.4': [
     ['pass', 'a payment has a key', posting(stripe, 'await stripe.charges.create({ amount: 1 }, { idempotencyKey: req.body.orderId });')],
-    ['fail', 'a payment has none', posting(stripe, 'await stripe.charges.create({ amount: 1 });')],
+    ['partial', 'a payment has none', posting(stripe, 'await stripe.charges.create({ amount: 1 });')],
     [
-      'fail',
+      'partial',
       'decoy: its key is random',
       posting(stripe, 'await stripe.charges.create({ amount: 1 }, { idempotencyKey: crypto.randomUUID() });'),
     ],
@@ -173,7 +173,7 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
       'decoy: a full refund is not paid twice, but its SDK retries are not judged',
       posting(stripe, 'await stripe.refunds.create({ payment_intent: req.body.id });'),
     ],
-    ['fail', 'a refund is partial', posting(stripe, 'await stripe.refunds.create({ payment_intent: req.body.id, amount: 1 });')],
+    ['partial', 'a refund is partial', posting(stripe, 'await stripe.refunds.create({ payment_intent: req.body.id, amount: 1 });')],
     ['partial', 'a refund may be partial', posting(stripe, 'await stripe.refunds.create({ charge: req.body.id, ...req.body.rest });')],
     ['pass', 'decoy: charges are only listed', posting(stripe, 'await stripe.charges.list();')],
   ],

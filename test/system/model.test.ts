@@ -186,15 +186,9 @@ describe('the system model', () => {
 });
 
 describe('a review', () => {
-  it('ranks lost money first, and replicas and breakers low', async () => {
+  it('ranks lost work first, and replicas and breakers low', async () => {
     const { systemRisks = [] } = await reviewOf(shop);
-    const opening = systemRisks.slice(0, 5);
-    expect(opening.map(({ id }) => id)).toEqual(['double-payment', 'poison-message', 'dual-write', 'no-timeout', 'no-drain']);
-    expect(opening[0]).toMatchObject({
-      what: 'orders moves money through Stripe with no idempotency key, in POST /orders/:id.',
-      services: ['orders'],
-      items: ['3.4'],
-    });
+    expect(systemRisks.slice(0, 4).map(({ id }) => id)).toEqual(['poison-message', 'dual-write', 'no-timeout', 'no-drain']);
     expect(systemRisks.filter(({ id }) => id === 'capacity' || id === 'no-breaker').map(({ severity }) => severity)).toEqual([
       'low',
       'low',

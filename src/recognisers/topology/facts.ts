@@ -117,9 +117,6 @@ export interface CodeContext {
   readonly functions: readonly Span[];
   /** The remote calls that it makes, directly or not. */
   readonly calls: readonly PeerCall[];
-  /** It has a `try` of its own, after which the function carries on: `try { await publish(); } catch { log(); }`. */
-  readonly isCaught: boolean;
-  readonly isConditional: boolean;
 }
 
 export interface EntryDelivery extends DeliverySemantics {

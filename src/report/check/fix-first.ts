@@ -1,5 +1,6 @@
 /** Chooses the findings that a report leads with. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { comesLast } from '../../../rules/shared/harm/ranking.ts';
 import type { CheckReport } from './check-report.ts';
 import { bySeverity, entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
 
@@ -18,13 +19,12 @@ export function fixFirst(report: CheckReport, timeoutGroups?: TimeoutGroups): re
   const named = new Set<string>();
   return entries
     .filter(({ findings: [worst] }) => worst.severity !== 'low')
-    .sort((a, b) => bySeverity(a.findings[0], b.findings[0]))
+    .sort(({ findings: [a] }, { findings: [b] }) => Number(comesLast(a)) - Number(comesLast(b)) || bySeverity(a, b))
     .flatMap(({ findings: [finding, ...others] }) => {
       const { rule, location, message, what = message, rankReason = what } = finding;
-      // A second entry at one line, or with the same words, tells nothing new.
-      const keys = [`${location.path}:${location.start.line}`, `${rule} ${rankReason}`];
-      if (keys.some((key) => named.has(key))) return [];
-      for (const key of keys) named.add(key);
+      const line = `${location.path}:${location.start.line}`;
+      if (named.has(line)) return [];
+      named.add(line);
       return { finding, reason: others.length === 0 ? rankReason : `${rankReason} (and ${others.length} more)` };
     })
     .slice(0, ENTRIES);

@@ -31,16 +31,17 @@ export function sinceSentence(review: Review): string {
   if (meeting === undefined) return '';
   if (meeting.since === undefined)
     return 'This outcome does not record what the meeting saw, so the review cannot tell what is new since. The next outcome that is recorded will.';
-  const { problems, places, risks = [], risksUnknown } = meeting.since;
+  const { problems, places, risks = [], risksUnknown, fixed = 0 } = meeting.since;
+  const progress = fixed > 0 && `${count(fixed, 'place')} ${fixed === 1 ? 'was' : 'were'} fixed.`;
   const caveat = risksUnknown && 'This outcome does not record which risks were open.';
   const where = review.recordScope?.isPart ? ' in the reviewed paths' : '';
-  if (!hasNews(meeting.since)) return spaced(`No open problem or place${where} is new or reopened since.`, caveat);
+  if (!hasNews(meeting.since)) return spaced(`No open problem or place${where} is new or reopened since.`, progress, caveat);
   const counts = [
     problems.length > 0 && count(problems.length, 'problem'),
     risks.length > 0 && count(risks.length, 'risk'),
     places.length > 0 && `${count(places.length, 'place')} to check`,
   ].filter((part) => part !== false);
-  return spaced(`Since that meeting, ${new Intl.ListFormat('en-GB').format(counts)} appeared or reopened${where}.`, caveat);
+  return spaced(`Since that meeting, ${new Intl.ListFormat('en-GB').format(counts)} appeared or reopened${where}.`, progress, caveat);
 }
 
 /** That sentence, set apart if something is new. */

@@ -7,9 +7,13 @@ import { placePrefix } from '../risks.ts';
 import { extentOf, placeItems, problemsOf, recorded, type Problem } from './problems.ts';
 import type { Room } from './room.ts';
 
-/** The number of the entry that states a problem, or 0. */
+/** A problem with more places lists them under its guideline, if it shares an entry. */
+const MAX_JOINED_PLACES = 5;
+
+/** The number of the entry that states a problem with all its places, or 0. */
 export function numberOn(agenda: readonly AgendaEntry[], problem: Problem): number {
-  return agenda.findIndex((entry) => [entry, ...entry.also].some(({ kind, id }) => kind === 'problem' && id === problem.id)) + 1;
+  const isIt = ({ kind, id }: AgendaEntry['also'][number]): boolean => kind === 'problem' && id === problem.id;
+  return agenda.findIndex((entry) => isIt(entry) || (problem.places.length <= MAX_JOINED_PLACES && entry.also.some(isIt))) + 1;
 }
 
 export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room: Room, markup: Markup): readonly ListItem[] {
@@ -57,6 +61,6 @@ function joinedProblem(problem: Problem, markup: Markup): string {
     markup.text(`${problem.title} ${extentOf(problem)}.`),
     recorded(problem, markup),
     placeItems(problem, markup)[0]?.content,
-    others.length > 0 && `Also at ${others.join(', ')}.`,
+    others.length > 0 && problem.places.length <= MAX_JOINED_PLACES && `Also at ${others.join(', ')}.`,
   );
 }
