@@ -1,4 +1,5 @@
 /** Computes the worst case of one remote call, from its deadline and the library's retries. */
+import { isHttpCategory } from '../../catalog/index.ts';
 import type { DeadlineFacts, RemoteCallOperation } from '../../catalog/schema.ts';
 import { locate, type CallEvent } from '../../link/ir/index.ts';
 import type { Deadline } from '../../link/program-facts.ts';
@@ -33,6 +34,15 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee,
   const once: Time = { ...timeOf(program, ref, deadline, own), ...(until === undefined ? {} : { until }) };
   if (reconnectsAfter(program, ref, callee, deadline))
     return { ...once, end: 'unknown', because: `${callee.library.title} repeats a read that times out, on a new connection` };
+  if (deadline.kind === 'none' && isHttpCategory(callee.library.category)) {
+    // Once it has a timeout, the library's retries apply.
+    const { untimed, ms } = withAttempts(program, ref, callee, {
+      ...once,
+      end: 'known',
+      untimed: { requests: 1, attempts: 1, delayMs: 0 },
+    });
+    return { ...once, ...(untimed && { untimed: { ...untimed, delayMs: ms } }) };
+  }
   return isForOneAttempt(deadline) ? withAttempts(program, ref, callee, once) : once;
 }
 

@@ -13,19 +13,15 @@ import { timeOfEntry } from './entry-latencies.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
 import type { Time } from './time.ts';
 
-export function requestLoadOf(
-  program: Program,
-  { ms, requests, openAttempts: attempts = 1 }: Time,
-  outgoing: readonly Outgoing[],
-): RequestLoad {
+export function requestLoadOf(program: Program, { ms, requests, untimed }: Time, outgoing: readonly Outgoing[]): RequestLoad {
   const sent = outgoing.filter(({ waited, callee }) => waited && isHttpCategory(callee.library.category));
   const refs = sent.flatMap(({ ref, hops, callee }) => [ref, ...hops, clientOf(program, callee.on)?.creation ?? []].flat());
   return {
     places: refs.map(({ unit, call }) => locate(unit, call.span)),
-    requests: sent.length,
-    attempts,
-    otherCalls: Math.max(0, requests - sent.length * attempts),
-    knownMs: ms,
+    requests: untimed?.requests ?? 1,
+    attempts: untimed?.attempts ?? 1,
+    otherCalls: Math.max(0, requests - Math.max(sent.length, untimed?.requests ?? 0)),
+    knownMs: ms + (untimed?.delayMs ?? 0),
   };
 }
 

@@ -23,6 +23,8 @@ it.each([
   ['under a short lease', locked(5, 'await load();'), 3900],
   ['under a short lease, at its client', locked(5, 'await load();'), 3900, CLIENT],
   ['twice under a lease', locked(10, 'await load(); await load();'), 3900],
+  ['in parallel under a lease', locked(5, 'await Promise.all([load(), load(), load()]);'), 3900],
+  ['twice in a helper', `async function both() { await load(); await load(); } ${locked(60, 'await both();')}`, 21_400],
   ['retried under a lease', locked(20, RETRY), 3900],
   ['beside a lease', locked(5, '') + route('await load();'), 30_000],
   ['under the deadline of a route', route('await load();', "timeout('10s'),"), 8000],
@@ -36,6 +38,10 @@ it.each([
   expect((await fallacies(root, 'fix', '--unsafe')).stdout).not.toMatch(/^new /m);
   const rules = ['require-timeout', 'no-timeout-inversion', 'no-lease-shorter-than-work'].flatMap((rule) => ['--rule', rule]);
   expect((await fallacies(root, 'check', ...rules)).code).toBe(0);
+});
+
+it('does not cut the other callers of a helper to fit one lease', async () => {
+  expect((await service(locked(2, 'await load();') + route('await load();'))).findings[0]?.fix).toContain('timeout: 5000`');
 });
 
 it.each([2000, 5000, 60_000])('writes a suggestedTimeout of %i, even under a lease', async (suggestedTimeout) => {

@@ -28,7 +28,7 @@ export function violatedByWrite(program: Program, ref: CallRef, reported: CallRe
   const isSafeToRepeat = (write: CallRef): boolean =>
     isIdempotent(program, write, callee) || hasStableKey(program, write, callee, repeated);
   if (writes.every(isSafeToRepeat)) return compensationOf(program, ref);
-  if (writes.every((write) => checksCredentials(program, write)))
+  if (repeated === undefined && writes.every((write) => checksCredentials(program, write)))
     return { ...hazardOfCall('read-only-post', ref, reported), isGuess: true };
   if (repeated !== undefined) return hazardAt('no-repeated-write', ref.unit, repeated);
   if (writes.every((write) => isNamedAsRead(program, callPathOf(write), callee))) return hazardOfCall('read-only-post', ref, reported);
