@@ -73,6 +73,7 @@ export class Recorder {
   #review: Review | undefined;
   #serviceReview: Review | undefined;
   #reviewedEntries: readonly Entry[] = [];
+  #expectsPayments = false;
   #author: string | undefined;
 
   constructor(selection: Selection, options: RecorderOptions, session: Session) {
@@ -133,7 +134,9 @@ export class Recorder {
   async #reviewOf(service: string | undefined): Promise<Review> {
     const { Reviewer } = await import('../review/reviewer.ts');
     this.#reviewer ??= new Reviewer({ ...this.#selection, paths: [], contexts: this.#options.context }, this.#options, this.#session);
-    return (await this.#reviewer.review({ date: this.date, ...(service !== undefined && { service }) })).review;
+    return (
+      await this.#reviewer.review({ date: this.date, expectsPayments: this.#expectsPayments, ...(service !== undefined && { service }) })
+    ).review;
   }
 
   async open(): Promise<readonly OpenEntry[]> {
@@ -163,8 +166,17 @@ export class Recorder {
     return { ...this.code, head, review: this.#review, serviceReview: this.#serviceReview, author: this.author(), date: this.date };
   }
 
+  /** Up to 0.12.0 every payment with no key was a problem. Entries that name it, as saved pages do, can still be recorded. */
+  async prepareFor(entries: unknown): Promise<void> {
+    if (this.#expectsPayments || !JSON.stringify(entries).includes('"double-payment"')) return;
+    this.#expectsPayments = true;
+    this.#review &&= await this.#reviewOf(undefined);
+    this.#serviceReview &&= await this.#reviewOf(this.#serviceReview.service);
+  }
+
   /** Writes all of the requests, or throws and writes none. */
   async record(requests: readonly (Request | Malformed)[]): Promise<readonly Outcome[]> {
+    await this.prepareFor(requests);
     const known = this.entries();
     if (this.#review === undefined && requests.some((request) => !('error' in request) && needsAnalysis(request, known)))
       await this.review();
@@ -182,6 +194,7 @@ export class Recorder {
       ({ requests, changes } = changed);
       return changed.edits;
     });
+    this.#expectsPayments = false;
     const reviewed = changes.some(canBeContradicted) ? await this.repositoryReview() : undefined;
     const marksExposure = requests.some((request) => 'exposure' in request);
     const service = context.serviceReview?.service;

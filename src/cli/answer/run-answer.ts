@@ -232,6 +232,7 @@ async function recordBatch(recorder: Recorder, { json, page }: Batch, options: A
     if (options.service !== undefined) await recorder.narrowTo(options.service);
     return { outcomes: await recorder.record(requestsFromJson(json, { by, proposed })) };
   }
+  await recorder.prepareFor(page);
   const review = await recorder.repositoryReview();
   const service = await narrowToPage(recorder, page, options);
   const versionsOf = fileVersions(page.code, await recorder.review(), recorder.code.root, io);

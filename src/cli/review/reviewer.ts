@@ -53,7 +53,7 @@ export class Reviewer {
   }
 
   async review(
-    choices: Pick<Judging, 'date' | 'service' | 'since' | 'history'>,
+    { expectsPayments, ...choices }: Pick<Judging, 'date' | 'service' | 'since' | 'history'> & { readonly expectsPayments?: boolean },
     progress: ProgressLine = progressTo(this.#session.io.stderr),
   ): Promise<Reviewed> {
     const { root, ignoresAnswers = false } = this.#subject;
@@ -63,7 +63,7 @@ export class Reviewer {
       root,
       repository: readRepository(root),
       ignoresAnswers,
-      answers: ignoresAnswers ? undefined : readAnswers(root),
+      answers: ignoresAnswers ? undefined : expectsPayments ? { items: [], ...readAnswers(root), expectsPayments } : readAnswers(root),
     });
     if (this.#fresh !== undefined) return reviewOf(this.#fresh, judgingNow());
 
