@@ -21,9 +21,10 @@ export function pageAgenda(review: Review): readonly AgendaEntry[] {
   const { serious, lesser, last } = workTopics(review);
   const money = [...hotspotTopics(review, open, paysWithoutKey), ...hotspotTopics(review, open, ({ stakes }) => stakes === 'money')];
   const repeated = hotspotTopics(review, open, (hotspot) => consequenceOf(hotspot) !== undefined);
+  const isHigh = ({ id }: Topic): boolean => review.openWork?.some((work) => work.id === id && reaches(work.severity, 'high')) === true;
   const length = Math.min(byLine([...serious, ...money]).length, byLine(serious).length + MAX_PLACES);
   return byLine([...serious, ...money, ...repeated, ...lesser, ...last])
-    .slice(0, Math.max(MIN_ENTRIES, length))
+    .filter(([first], index) => index < Math.max(MIN_ENTRIES, length) || (last.includes(first) && isHigh(first)))
     .map(([first, ...others]) => {
       const repeats = (review.pageProblems ?? [])
         .filter((problem) => [first, ...others].some(({ kind, id }) => kind === 'problem' && id === problem.id))

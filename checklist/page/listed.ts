@@ -68,7 +68,7 @@ export function siteToken({ risk = '', fingerprint, path, note, what = note, lis
   return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
 }
 
-/** A finding is known by the traits that the baseline compares, and a hotspot by its words. */
+/** A finding is known by the traits that the baseline compares, and a hotspot by its words. An edited payment is asked about again. */
 export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
   const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
   return [
@@ -77,10 +77,10 @@ export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
       const risk = riskOfRule(rule, messageId) ?? '';
       return [tokenOf(risk, fingerprint), tokenOf(rule, location.path), tokenOf(risk, target, scope), tokenOf(risk, target, code)];
     }),
-    ...[...groupBy(hotspots, ({ fingerprint }) => tokenOf(fingerprint))].map(([token, [{ source, location, question }]]): Trace => [
+    ...[...groupBy(hotspots, ({ fingerprint }) => tokenOf(fingerprint))].map(([token, [{ source, location, question, stakes }]]): Trace => [
       token,
       tokenOf(source, location.path),
-      tokenOf(question),
+      stakes === 'money' ? token : tokenOf(question),
       token,
     ]),
   ];

@@ -79,6 +79,7 @@ describe('after an outcome', () => {
     ['a renamed function', 'function announce', 'function tell', false],
     ['options that cannot be read', "{ method: 'POST' }", 'globalThis.options', false],
     ['a copy of a call', CALL, `${CALL}\n${CALL}`, true],
+    ['another address', 'listener.url', 'process.env.HOOK', true],
   ])('nothing is fixed by %s', async (_name, from, to, isNew) => {
     const { root, run, review } = shop(ANNOUNCE);
     await run('answer', '--meeting', 'approved');

@@ -43,10 +43,16 @@ async function openShelf(id: string) {
   if (row.status !== 'open') return null;
   return { id: row.id, status: row.status };
 }
+async function ifOpen(id: string) {
+  const row = await db.shelf.findUnique({ where: { id } });
+  if (row.status === 'open') return { id, status: row.status };
+  return null;
+}
+${route('trailing', `if (!(await ifOpen(req.body.id))) return; ${close}`)}
 ${route('null', `if ((await shelfOf(req.body.id)) === null) return; ${close}`)}
 ${route('helper', `if (!(await openShelf(req.body.id))) return; ${close}`)}
 ${route('policy', `if (!req.allows(await shelfOf(req.body.id))) return; ${close}`)}`;
-  expect(routesIn(await listed('check-then-write', service(code)))).toEqual(['close', 'helper', 'policy']);
+  expect(routesIn(await listed('check-then-write', service(code)))).toEqual(['close', 'helper', 'policy', 'trailing']);
 });
 
 it("takes a token's last use for no first write", async () => {
