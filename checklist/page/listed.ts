@@ -10,6 +10,8 @@ import type { Evidence, QuestionPlace, Review, TriageEntry } from '../model/revi
 import { placeKey } from '../risks/risk-sites.ts';
 import { findingsByPlace } from './problems.ts';
 
+/** The item that lists every payment, with a key or without. */
+const REPEATED_WRITES = '3.4';
 const TOKEN_LENGTH = 6;
 const TOKEN = new RegExp(`[\\w-]{${TOKEN_LENGTH}}`, 'g');
 const TRACE = new RegExp(`(${TOKEN.source})`.repeat(4), 'g');
@@ -68,19 +70,31 @@ export function siteToken({ risk = '', fingerprint, path, note, what = note, lis
   return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
 }
 
-/** A finding is known by the traits that the baseline compares, and a hotspot by its words. An edited payment is asked about again. */
+/** A finding is known by the traits that the baseline compares, and a hotspot by its words. */
 export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
-  const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
+  const items = guidelines.flatMap((guideline) => guideline.items);
+  const hotspots = items.flatMap((item) => item.hotspots ?? []);
+  // Once a file has more sites, a like finding may be a new one, and not the old one changed.
+  const sites = groupBy(
+    items.flatMap(({ id, evidence }) => evidence.map(({ rule = id, path }) => tokenOf(rule, path))),
+    (file) => file,
+  );
+  const countOf = (judge: string, path: string): string => String(sites.get(tokenOf(judge, path))?.length ?? 0);
   return [
     ...findings.map(({ rule, messageId, location, fingerprint, traits }): Trace => {
       const { target = fingerprint, scope = '', code = '' } = traits ?? {};
       const risk = riskOfRule(rule, messageId) ?? '';
-      return [tokenOf(risk, fingerprint), tokenOf(rule, location.path), tokenOf(risk, target, scope), tokenOf(risk, target, code)];
+      return [
+        tokenOf(risk, fingerprint),
+        tokenOf(rule, location.path),
+        tokenOf(risk, target, scope),
+        tokenOf(risk, target, code, countOf(rule, location.path)),
+      ];
     }),
     ...[...groupBy(hotspots, ({ fingerprint }) => tokenOf(fingerprint))].map(([token, [{ source, location, question, stakes }]]): Trace => [
       token,
       tokenOf(source, location.path),
-      stakes === 'money' ? token : tokenOf(question),
+      tokenOf(question, stakes === 'money' ? countOf(REPEATED_WRITES, location.path) : ''),
       token,
     ]),
   ];

@@ -75,11 +75,20 @@ describe('after an outcome', () => {
     expect(violations('review', await review())).toEqual([]);
   });
 
+  it('a new call is new, although a like one was fixed', async () => {
+    const route = (name: string, options = '') =>
+      `app.get('/${name}', async function ${name}(req, res) { res.json(await fetch(req.query.url${options})); });`;
+    const { root, run, review } = shop(route('first'));
+    await run('answer', '--meeting', 'approved');
+    edit(root, 'src/main.js', route('first'), `${route('first', ', { signal: AbortSignal.timeout(5000) }')}\n${route('second')}`);
+    expect((await review()).conclusion.meeting.since.problems).toContainEqual(expect.objectContaining({ id: 'no-timeout' }));
+  });
+
   it.each([
     ['a renamed function', 'function announce', 'function tell', false],
     ['options that cannot be read', "{ method: 'POST' }", 'globalThis.options', false],
     ['a copy of a call', CALL, `${CALL}\n${CALL}`, true],
-    ['another address', 'listener.url', 'process.env.HOOK', true],
+    ['another address', 'listener.url', '`https://relay.acme.dev/${listener.id}`', true],
   ])('nothing is fixed by %s', async (_name, from, to, isNew) => {
     const { root, run, review } = shop(ANNOUNCE);
     await run('answer', '--meeting', 'approved');
