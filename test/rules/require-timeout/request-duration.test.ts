@@ -40,8 +40,8 @@ it.each([
   expect((await fallacies(root, 'check', ...rules)).code).toBe(0);
 });
 
-it('does not cut the other callers of a helper to fit one lease', async () => {
-  expect((await service(locked(2, 'await load();') + route('await load();'))).findings[0]?.fix).toContain('timeout: 5000`');
+it.each([LOAD, CLIENT])('does not cut the other callers of a helper to fit one lease: %#', async (load) => {
+  expect((await service(locked(2, 'await load();') + route('await load();'), load)).findings[0]?.fix).toContain('timeout: 5000`');
 });
 
 it.each([2000, 5000, 60_000])('writes a suggestedTimeout of %i, even under a lease', async (suggestedTimeout) => {
