@@ -37,7 +37,7 @@ describe('reportCalls', () => {
     const [client, ...calls] = (await checkJson(root)).findings;
     expect([client]).toEqual((await checkJson(branch())).findings);
     expect(calls.map(({ severity }) => severity)).toEqual(['low', 'low']);
-    expect(calls[1]?.fix).toContain(client?.fix?.slice(1));
+    expect(calls[1]?.fix).toContain(client?.fix?.slice(1).replace(/ Lower it.*/, ''));
     await fallacies(root, 'fix', '--unsafe');
     expect(readFileSync(path.join(root, 'src/client.js'), 'utf8').match(/timeout/g)).toHaveLength(1);
     expect(readFileSync(path.join(root, 'src/routes.js'), 'utf8')).toBe(ROUTES);

@@ -228,7 +228,7 @@ describe('fallacies fix', () => {
       'a.ts': `${AXIOS}${PLAIN}export const other = (url: string) => axios({ url });\nexport const old: string = 1;\n`,
     });
     expect((await fallacies(root, 'fix', '--unsafe')).stdout).toMatch(/skipped +a\.ts:2.*would add a type error \(TS2339\)/);
-    expect(read(root, 'a.ts')).toContain(`${PLAIN}export const other = (url: string) => axios({ url, timeout: 5000 });`);
+    expect(read(root, 'a.ts')).toContain(`${PLAIN}export const other = (url: string) => axios({ url, timeout: 30000 });`);
   });
 
   it('prints positions in the files on disk, and counts unsafe edits apart', async () => {

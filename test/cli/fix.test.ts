@@ -7,7 +7,7 @@ import { runCli, type CliResult } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const BEFORE = "// café 😀\nexport const load = (url) => fetch(url, {\n\tmethod: 'GET', // read\n});\n";
-const AFTER = BEFORE.replace('read\n', 'read\n\tsignal: AbortSignal.timeout(5000),\n');
+const AFTER = BEFORE.replace('read\n', 'read\n\tsignal: AbortSignal.timeout(30000),\n');
 const RETRY = "import pRetry from 'p-retry';\nexport const run = (url) => pRetry(() => fetch(url), { retries: 4, factor: 1 });\n";
 
 function service(files: Record<string, string> = {}): string {
@@ -34,10 +34,10 @@ describe('fallacies fix', () => {
   it.each([
     ["'https://stock.acme.dev/a'", "'https://stock.acme.dev/b'", 2500],
     ['`${process.env.STOCK}/a`', '`${process.env.STOCK}/b/${id}`', 2500],
-    ['`${process.env.STOCK}/a`', '`${process.env.MAIL}/b`', 5000],
-    ["'https://stock.acme.dev/a'", "'https://mail.acme.dev/b'", 5000],
-    ['`https://${id}.acme.dev/a`', '`https://${id}.acme.dev/b`', 5000],
-    ['`${id}/a`', '`${id}/b`', 5000],
+    ['`${process.env.STOCK}/a`', '`${process.env.MAIL}/b`', 30_000],
+    ["'https://stock.acme.dev/a'", "'https://mail.acme.dev/b'", 30_000],
+    ['`https://${id}.acme.dev/a`', '`https://${id}.acme.dev/b`', 30_000],
+    ['`${id}/a`', '`${id}/b`', 30_000],
   ])('beside a timed call of %s, gives %s %i ms, in the message and the edit', async (timed, untimed, ms) => {
     const timedCall = (limit: number) => `export const t${limit} = (id) => fetch(${timed}, { signal: AbortSignal.timeout(${limit}) });`;
     const root = service({ 'a.js': [timedCall(800), timedCall(2500), `export const b = (id) => fetch(${untimed});`].join('\n') });
@@ -85,7 +85,7 @@ describe('fallacies fix', () => {
     const text = BEFORE.replace('café', '\u001b[2J');
     const root = service({ 'a.js': text });
     const { stdout } = await fix(root, '--dry-run');
-    expect(stdout).toContain('\n+\tsignal: AbortSignal.timeout(5000),\n');
+    expect(stdout).toContain('\n+\tsignal: AbortSignal.timeout(30000),\n');
     expect(stdout).toContain('Would fix 1 finding in 1 file.');
     expect(stdout).not.toContain('\u001b');
     expect(read(root)).toBe(text);

@@ -76,7 +76,7 @@ describe('wrapping', () => {
   });
 
   it('keeps each part on one line in a pipe and with --quiet', async () => {
-    const whole = /Clients that fail together .* as it recovers\./;
+    const whole = /When many calls fail .* overload the service\./;
     expect(await output(['check'], files)).toMatch(whole);
     expect(await output(['check', '--quiet'], files, narrow)).toMatch(whole);
   });

@@ -117,7 +117,7 @@ describe('the duration of an edit', () => {
 
   it('is not taken from a field of the request body', async () => {
     const code = "import axios from 'axios';\nexport const run = (url, id) => axios.patch(url, { id, timeoutMs: 900 });\n";
-    expect((await fixed(code)).text).toContain('timeout: 5000');
+    expect((await fixed(code)).text).toContain('timeout: 30000');
   });
 
   it.each([

@@ -21,7 +21,7 @@ describe('the files of 0.4.0', () => {
     const before = new Map(releasedCheck.findings.map(({ fingerprint, severity }) => [fingerprint, severity]));
     const changed = current.findings.filter(({ fingerprint, severity }) => (before.get(fingerprint) ?? severity) !== severity);
     expect(changed.map(({ rule, location, severity }) => `${location.path} ${rule} ${severity}`).toSorted()).toEqual([
-      'src/server.ts require-idempotency-key medium',
+      'src/server.ts require-idempotency-key low',
       'src/server.ts require-jitter low',
       'src/summaries.ts require-backoff low',
       'src/summaries.ts require-backoff low',

@@ -118,9 +118,9 @@ export function expectEntriesOf(released: Review, today: Review): void {
     rank: expect.any(Number) as number,
     ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
   }));
-  // It also words and rates the finding that a triage entry points to. The duplicate write is a mail, which was high up to 0.11.0.
+  // It also chooses, words and rates the finding that a triage entry points to. The duplicate write is a mail, which was high up to 0.11.0.
   const rated = released.triage?.map((entry) =>
-    entry.id === 'duplicate-write' ? { ...entry, target: { ...entry.target, severity: 'medium' } } : entry,
+    entry.id === 'duplicate-write' ? { ...entry, target: { ...entry.target, severity: 'medium', at: undefined } } : entry,
   );
   const triage: unknown = JSON.parse(JSON.stringify(rated, (key, value: unknown) => (key === 'what' ? undefined : value)));
   // And it words the fix of its own risks.

@@ -92,7 +92,7 @@ describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (lint
 
     await editor.change(unsaved);
     expect(await editor.problems()).toEqual(['2 fallacies/require-timeout']);
-    expect(await editor.applyQuickFix('fallacies/require-timeout')).toContain("items', { signal: AbortSignal.timeout(5000) });");
+    expect(await editor.applyQuickFix('fallacies/require-timeout')).toContain("items', { signal: AbortSignal.timeout(30000) });");
     expect(await editor.problems()).toEqual([]);
 
     await editor.change(unsaved.replace('await', '// eslint-disable-next-line fallacies/require-timeout\nawait'));
@@ -107,7 +107,7 @@ describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (lint
     await editor.change(`await fetch('https://stock.example/items');\n${CHECKOUT}`);
     expect(await editor.problems()).toEqual(['1 fallacies/require-timeout', '12 fallacies/no-remote-call-in-transaction']);
 
-    expect(await editor.applyQuickFix('fallacies/require-timeout')).toContain("items', { signal: AbortSignal.timeout(5000) });");
+    expect(await editor.applyQuickFix('fallacies/require-timeout')).toContain("items', { signal: AbortSignal.timeout(30000) });");
     expect(await editor.problems()).toEqual(['12 fallacies/no-remote-call-in-transaction']);
 
     writeFileSync(path.join(root, 'src/payments.ts'), PAYMENTS.replace(/await fetch.*/, ''));

@@ -18,7 +18,7 @@ function judge(name: string, rule: string, variant: Variant): Promise<Judged> {
 }
 
 it('has a scenario for every folder of examples', () => {
-  expect([...Object.keys(scenarios), 'cures', 'job-table', 'late-finish', 'marks', 'payments'].sort()).toEqual(
+  expect([...Object.keys(scenarios), 'cures', 'job-table', 'late-finish', 'marks', 'payments', 'refunds'].sort()).toEqual(
     readdirSync(EXAMPLES).sort(),
   );
 });

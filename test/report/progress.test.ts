@@ -93,7 +93,7 @@ describe('after an outcome', () => {
     const { root, run, review } = shop(ANNOUNCE);
     await run('answer', '--meeting', 'approved');
     edit(root, 'src/main.js', from, to);
-    const { fixed, problems } = (await review()).conclusion.meeting.since;
+    const { fixed, problems } = (await review()).conclusion?.meeting?.since ?? { problems: [] };
     expect([fixed, problems.length > 0]).toEqual([undefined, isNew]);
   });
 

@@ -109,8 +109,8 @@ export const lostReply: CureScenario = {
     'lost, then 409': settled('paid', withdrawal(['reset', 409])),
     crash: crash(WITHDRAWAL, ['paid', 'refunded'], settle),
     'crash of the job': inJob(refused, crash([], ['refunded'])),
-    'two jobs, unpaid': inJob(refused, overlap([], [], 'refunded')),
-    'two jobs, paid': inJob(paidThen502, overlap([], [], 'paid')),
+    overlap: inJob(refused, overlap([], [], 'refunded')),
+    'overlap, paid': inJob(paidThen502, overlap([], [], 'paid')),
     'job during the withdrawal': {
       correct: ['paid'],
       async run(context) {

@@ -6,7 +6,7 @@ import { duration } from '../core/verdicts.ts';
 type Advice = Pick<Remedy, 'fix' | 'notes' | 'changes' | 'written' | 'needsDuration'>;
 type Site = Pick<DeadlineSite, 'location' | 'functionLimitMs'>;
 
-export const CEILING = 'Lower it if healthy calls are much faster.';
+export const CEILING = 'Lower it if your calls are much faster.';
 
 /** Undefined for other calls, and if the code or the kind of request decides the duration. */
 export function ceilingAt(

@@ -11,6 +11,7 @@ import { boundMs } from './bound.ts';
 import { operandTime } from './call.ts';
 import { timeOfEntry } from './entry-latencies.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
+import { hostBound } from './serving/host-bounds.ts';
 import type { Time } from './time.ts';
 
 export function requestLoadOf(program: Program, { ms, requests, untimed }: Time, outgoing: readonly Outgoing[]): RequestLoad {
@@ -28,6 +29,7 @@ export function requestLoadOf(program: Program, { ms, requests, untimed }: Time,
 interface BoundedLoad {
   readonly outer: Pick<TimeoutBound['outer'], 'location' | 'ms'>;
   readonly load: RequestLoad;
+  readonly isOfPlatform?: boolean;
 }
 
 /** For the timeouts of this file's routes, and for those around its calls. */
@@ -36,7 +38,11 @@ export function loadsUnderDeadlines(program: Program, unit: FileUnit): readonly 
     const outer = boundOfEntry(program, unit, entry);
     if (outer === undefined) return [];
     const outgoing = entry.handlers.flatMap((handler) => outgoingOfFunction(program, handler, 'peers'));
-    return { outer, load: requestLoadOf(program, timeOfEntry(program, entry), outgoing) };
+    return {
+      outer,
+      isOfPlatform: hostBound(program, unit, entry)?.ms === outer.ms,
+      load: requestLoadOf(program, timeOfEntry(program, entry), outgoing),
+    };
   });
   const ofCalls = unit.facts.calls.flatMap((call) =>
     boundedOperands(program, unit, call).flatMap((bound) => {

@@ -21,7 +21,7 @@ export function fixFirst(report: CheckReport, timeoutGroups?: TimeoutGroups): re
     .filter(({ findings: [worst] }) => worst.severity !== 'low')
     .sort(({ findings: [a] }, { findings: [b] }) => Number(comesLast(a)) - Number(comesLast(b)) || bySeverity(a, b))
     .flatMap(({ findings: [finding, ...others] }) => {
-      const { rule, location, message, what = message, rankReason = what } = finding;
+      const { location, message, what = message, rankReason = what } = finding;
       const line = `${location.path}:${location.start.line}`;
       if (named.has(line)) return [];
       named.add(line);

@@ -346,7 +346,7 @@ describe('deadlines for the whole process', () => {
       ['nothing-set'],
     ],
   ])('%s', (_, text, elsewhere, expected) => {
-    expect(deadlines(axios + text, { ...service, 'start.ts': elsewhere })).toEqual(expected);
+    expect(deadlines(axios + text, { ...service, 'start.ts': `${elsewhere} await import('./a');` })).toEqual(expected);
   });
 
   test('axios.defaults.timeout in another package sets no deadline', () => {

@@ -19,7 +19,7 @@ async function verdictOn(section: string, helpers = '', files: Record<string, st
   return judgements.find(({ location }) => location.start.line === 1)?.verdict;
 }
 
-const SEND = 'for (const to of reference) await mailer.sendMail({ to });';
+const SEND = "await mailer.sendMail({ to: 'team@acme.dev' });";
 const UPDATE = "await pool.query('UPDATE cards SET note = $2 WHERE id = $1', [id, reference]);";
 
 describe('a cache fill behind helpers', () => {

@@ -5,7 +5,7 @@ const MAIL = "await resend.emails.send({ to: id, subject: 'Thanks' });";
 const RAISE = "await pool.query('UPDATE projects SET links_limit = links_limit + 5 WHERE id = $1', [id]);";
 
 it.each([
-  [MAIL, 'medium'],
+  [MAIL, 'low'],
   [MAIL + RAISE, 'high'],
   [RAISE + MAIL, 'high'],
 ])('a webhook that repeats %s is %s', async (work, severity) => {

@@ -25,7 +25,7 @@ describe('a signal for a helper', () => {
     'try { return await fetch(url, init); } catch { return fetch(url, init); }',
     'try { return await fetch(url, init); } catch (error) { if (left === 0) throw error; return get(url, init, left - 1); }',
   ])('is created for each attempt of: %s', async (body) => {
-    expect(await helper(body)).toContain('each attempt inside `get` a new `AbortSignal.timeout(5000)`');
+    expect(await helper(body)).toContain('each attempt inside `get` a new `AbortSignal.timeout(30000)`');
   });
 
   it.each(['return fetch(url, init);', 'try { return await fetch(url, init); } catch { return null; }'])(

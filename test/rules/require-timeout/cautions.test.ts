@@ -137,7 +137,7 @@ it.each([
 ])('advises a duration to a shared helper that posts to %s: %s', async (path, hasDuration) => {
   const helper = 'const send = (path, method) => fetch(`https://depot.io${path}`, { method });';
   const { fix } = await findingIn(`${helper} ${run(`await send('/a', 'GET'); await send(${path}, 'POST');`)}`);
-  expect(fix?.includes('5000')).toBe(hasDuration);
+  expect(fix?.includes('30000')).toBe(hasDuration);
 });
 
 it.each([

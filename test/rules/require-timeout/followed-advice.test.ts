@@ -67,12 +67,12 @@ describe('the cautions of a timeout', () => {
     const load = 'async function load() { try { return await fetch(process.env.CATALOG); } catch { return undefined; } }';
     expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.not.stringContaining('at start-up')]);
     expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([
-      expect.stringMatching(/reading the body\.$/),
+      expect.stringMatching(/reading the body\. Lower it[^.]*\.$/),
     ]);
   });
 
   it.each([
-    ["responseType: 'arraybuffer'", /Set `timeout: 5000` in the config, the second argument of this call\.$/],
+    ["responseType: 'arraybuffer'", /Set `timeout: 30000` in the config, the second argument of this call\. Lower it[^.]*\.$/],
     ["responseType: 'arraybuffer', adapter: 'fetch'", /slowest healthy call.*cut a healthy download/],
     ["responseType: 'stream'", /slowest healthy call.*cut a healthy stream/],
   ])('fit an axios download with %s', async (options, message) => {

@@ -54,7 +54,7 @@ it.each([
 ])('takes %s, which posts to /%s a body of %s, for a transfer: %s', async (name, path, body, isTransfer) => {
   const code = `export async function ${name}(input) {
     const formData = ${body}; await fetch('https://api.acme.dev/${path}', { method: 'POST', body: formData }); }`;
-  expect(await said({}, code)).toContain(isTransfer ? 'file transfer' : 'AbortSignal.timeout(5000)');
+  expect(await said({}, code)).toContain(isTransfer ? 'file transfer' : 'AbortSignal.timeout(30000)');
 });
 
 describe('a client that retries', () => {
@@ -121,7 +121,7 @@ it.each([
   ['(await ky.get(url, { timeout: 3000 })).json()', true],
   ['(await ky.get(url)).json()', true],
   ['await ky.get(url, { timeout: 3000 }).json()', false],
-  ['(await ky.get(url, { totalTimeout: 3000, signal: AbortSignal.timeout(5000) })).json()', false],
+  ['(await ky.get(url, { totalTimeout: 3000, signal: AbortSignal.timeout(30000) })).json()', false],
 ])('leaves the body of %s unbounded: %s', async (call, isReported) => {
   const text = await said({ ky: '2.2.0' }, `import ky from 'ky'; export const run = async (url) => ${call};`, 'require-timeout', {
     coverage: 'attempt',

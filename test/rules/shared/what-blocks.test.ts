@@ -28,7 +28,9 @@ async function severityOf(rule: string, code: string) {
 
 describe('a write under a lock', () => {
   it.each([
-    ['question', MAIL],
+    ['high', MAIL],
+    ['question', `await stripe.transfers.create({ amount: 1 }, { idempotencyKey: data.id }); ${MAIL}`],
+    ['question', "await axios.post('https://chat.acme.dev/messages', data);"],
     ['high', `for (const data of req.body.list) ${MAIL}`],
     ['high', 'const seen = await redis.get(`n:${data.a}`); await redis.set(`n:${data.a}`, Number(seen) + 1);'],
     ['high', "await stripe.paymentMethods.create({ type: 'card' });"],

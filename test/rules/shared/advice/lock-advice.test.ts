@@ -35,9 +35,9 @@ describe('following the advice clears the finding', () => {
       await redis.eval("if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('set', KEYS[1], ARGV[2]) end", 1, id, old, old + body);`,
     ],
     [
-      "await axios.post('https://mail.acme.dev/messages', body);",
+      "await axios.post('https://shop.acme.dev/orders', body);",
       cures.permanentClaim.variants.first,
-      "await axios.post('https://mail.acme.dev/messages', body, { headers: { 'Idempotency-Key': id } });",
+      "await axios.post('https://shop.acme.dev/orders', body, { headers: { 'Idempotency-Key': id } });",
     ],
     [
       'await stripe.transfers.create({ amount: 5 });',

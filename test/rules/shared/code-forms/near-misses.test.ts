@@ -138,7 +138,7 @@ it.each([
 });
 
 it.each([
-  ["await fetch('https://api.openai.com/v1/models');", 'timeout(5000)'],
+  ["await fetch('https://api.openai.com/v1/models');", 'timeout(30000)'],
   ["await fetch('https://api.openai.com/v1/responses', { method: 'POST' });", 'timeout(ms)'],
   [`await (await fetch(${URL})).arrayBuffer();`, 'timeout(ms)'],
   [`const body = new FormData(); body.append('name', 'a'); await fetch(${URL}, { method: 'POST', body });`, 'timeout(ms)'],

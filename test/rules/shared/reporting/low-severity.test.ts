@@ -47,7 +47,9 @@ describe('the severity of a duplicate', () => {
     ['sendAlertEmail', 'api.acme.dev/messages', 'medium'],
     ['chargeCard', 'api.acme.dev/charges', 'high'],
   ])('%s to %s is %s', async (name, url, expected) => {
-    expect(await judge(`export async function ${name}() { ${retried(post(url))} }`)).toEqual([expected]);
+    expect(
+      await judge(`export async function ${name}() { ${retried(`${post(url)} && await fetch('https://api.acme.dev/next')`)} }`),
+    ).toEqual([expected]);
   });
 
   it('stays high when one helper sends an alert and a payment', async () => {

@@ -68,7 +68,7 @@ function counts({ review }: PageContext): Child {
       h('strong', { id: 'open-work' }, workText(total)),
       h('p', {}, bySeverity, h('span', { class: 'if-none' }, 'in the calls that the rules followed')),
     ),
-    h('div', { class: 'stat' }, h('strong', { id: 'open-questions' }, questionsText(total)), h('p', {}, 'to discuss before you rate')),
+    h('div', { class: 'stat' }, h('strong', { id: 'open-questions' }, questionsText(total)), h('p', {}, 'for the team to discuss')),
     h(
       'a',
       { class: 'stat', href: '#decision' },
