@@ -1,6 +1,7 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { groupBy } from '../../src/base/group-by.ts';
+import { SEVERITY_OF_HOTSPOT } from '../../src/base/urgency.ts';
 import { guidelines } from '../guidelines/index.ts';
 import type { Item } from '../guidelines/item.ts';
 import { numberClash, numbersOf } from '../model/numbers.ts';
@@ -42,7 +43,6 @@ type Description = Pick<
 
 /** An answer states neither. */
 const DEFAULT_HARM = { severity: 'medium', stakes: 'work' } as const;
-export const SEVERITY_OF_HOTSPOT = { money: 'high', work: 'high', request: 'medium', telemetry: 'low' } as const;
 
 export interface RecordedRisks {
   /** Drafts and stale ones included. */

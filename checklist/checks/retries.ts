@@ -2,7 +2,6 @@
 import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import type { ConsumerModel, DependencyModel, Line, ServiceModel } from '../../src/system/index.ts';
-import { coversPlace } from '../answers/dismissals.ts';
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence, Retry } from '../model/review.ts';
@@ -112,7 +111,7 @@ function redeliveryDelays(reviewed: Reviewed): readonly Evidence[] {
 
 /** Whatever can run twice is safe to repeat. A payment that nothing was seen to repeat is a question, as in `check`. */
 export function repeatedWrites(reviewed: Reviewed): readonly Evidence[] {
-  const { system, judgements, rows, recordedPayments = [] } = reviewed;
+  const { system, judgements, rows, isRecordedPayment } = reviewed;
   const reported = new Set(
     judgements
       .filter(({ rule, verdict }) => rule === 'require-idempotency-key' && verdict === 'breaks')
@@ -133,7 +132,7 @@ export function repeatedWrites(reviewed: Reviewed): readonly Evidence[] {
       );
       const note = `${entry.name} moves money through ${peer.name} with ${key}${isRetried ? ', and the mesh retries it' : ''}.`;
       // Up to 0.12.0 each was a problem, and what a team recorded about that must keep its place.
-      const isProblem = isRetried || recordedPayments.some((recorded) => coversPlace(recorded, placeOf(location)));
+      const isProblem = isRetried || isRecordedPayment?.(placeOf(location)) === true;
       return [isProblem ? breaks('double-payment', location, note, service) : unknown(location, note, service)];
     }),
   );

@@ -1,5 +1,6 @@
 /** Ranks the analysis's risks and the reviewers' together, and marks the first few as `firstPage`. */
-import { comesLast, compareHarm, compareStakes, SEVERITY_WEIGHT, type Priority } from '../../rules/shared/harm/ranking.ts';
+import { compareHarm, compareStakes, SEVERITY_WEIGHT, type Priority } from '../../rules/shared/harm/ranking.ts';
+import { comesLast } from '../../src/base/urgency.ts';
 import type { UnrankedRisk } from '../answers/reviewer-risks.ts';
 import { riskKinds, rulesOfRisk, type RiskKind } from '../guidelines/risk-kinds.ts';
 import { comparePlaces } from '../model/place.ts';

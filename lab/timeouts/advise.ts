@@ -15,6 +15,7 @@ interface Edit {
 /** The fields of the JSON report that the lab reads. */
 interface Finding {
   readonly rule: string;
+  readonly fingerprint: string;
   readonly location: { readonly path: string };
   readonly fix: string;
   readonly notes?: readonly string[];
@@ -42,7 +43,7 @@ const race = (ms: number): string => `function race(call) {
 
 /** The advice for each form, or why there is none. The forms become the packages of one repository. */
 export async function advise(forms: readonly Form[]): Promise<readonly (Advice | string)[]> {
-  const findings = forms.every(givenSource) ? [] : await check(forms);
+  const findings = forms.every(givenSource) ? [] : await shortened(forms);
   return forms.map((form, index) => {
     const source = givenSource(form);
     if (source !== undefined) return { how: 'given', source, text: '', ms: USUAL_MS };
@@ -58,11 +59,17 @@ function givenSource({ wrong, explained, source }: Form): string | undefined {
   return module === undefined ? wrong?.source : source.replace(/^.*/, module.code.replaceAll(/\d{5}/g, String(USUAL_MS)));
 }
 
-async function check(forms: readonly Form[]): Promise<readonly Finding[]> {
+/** The setting would also give a duration to advice that has none, so it is used only in place of 30 s. */
+async function shortened(forms: readonly Form[]): Promise<readonly Finding[]> {
+  const [usual, short] = await Promise.all([check(forms, {}), check(forms, { suggestedTimeout: USUAL_MS })]);
+  return usual.map((one) => (one.fix.includes('30000') ? (short.find(({ fingerprint }) => fingerprint === one.fingerprint) ?? one) : one));
+}
+
+async function check(forms: readonly Form[], settings: object): Promise<readonly Finding[]> {
   const root = mkdtempSync(path.join(tmpdir(), 'lab-timeouts-'));
   try {
     writeFileSync(path.join(root, 'package.json'), JSON.stringify({ private: true, workspaces: ['*'] }));
-    writeFileSync(path.join(root, 'fallacies.config.json'), JSON.stringify({ suggestedTimeout: USUAL_MS }));
+    writeFileSync(path.join(root, 'fallacies.config.json'), JSON.stringify(settings));
     for (const [index, form] of forms.entries()) {
       const name = `service-${index}`;
       mkdirSync(path.join(root, name));

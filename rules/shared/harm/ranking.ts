@@ -31,11 +31,6 @@ export function compareUrgency(a: Urgency, b: Urgency): number {
   return SEVERITY_WEIGHT[b.severity] - SEVERITY_WEIGHT[a.severity] || compareStakes(a, b) || rankOf(a) - rankOf(b);
 }
 
-/** Lost updates and unprotected connections are seldom what to start with, whatever their severity. */
-export function comesLast({ rule, stakes }: { readonly rule: string; readonly stakes?: Stakes | undefined }): boolean {
-  return stakes !== 'money' && (rule === 'no-lost-update' || rule === 'no-insecure-transport');
-}
-
 /** Worst first. */
 export function compareStakes(a: { readonly stakes?: Stakes }, b: { readonly stakes?: Stakes }): number {
   return STAKES.indexOf(a.stakes ?? 'request') - STAKES.indexOf(b.stakes ?? 'request');

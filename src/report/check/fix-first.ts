@@ -1,6 +1,6 @@
 /** Chooses the findings that a report leads with. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { comesLast } from '../../../rules/shared/harm/ranking.ts';
+import { comesLast } from '../../base/urgency.ts';
 import type { CheckReport } from './check-report.ts';
 import { bySeverity, entriesOf, SHORT_REPORT, type TimeoutGroups } from './entries.ts';
 

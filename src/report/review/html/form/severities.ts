@@ -1,6 +1,7 @@
 /** The severity with which the form starts a risk at a place. */
-import { severities, SEVERITY_OF_HOTSPOT, type QuestionPlace, type Review } from '../../../../../checklist/index.ts';
+import type { QuestionPlace, Review } from '../../../../../checklist/index.ts';
 import { groupBy } from '../../../../base/group-by.ts';
+import { SEVERITY_OF_HOTSPOT } from '../../../../base/urgency.ts';
 import { problemsOf } from '../../checklist/problems.ts';
 
 /** Gives the worst of the places' hotspots and of the problems that they repeat. Undefined if they have neither. */
@@ -14,6 +15,6 @@ export function severityFinder(review: Review): (places: readonly QuestionPlace[
   const byId = groupBy([...ofHotspots, ...ofProblems], ({ id }) => id);
   return (places) => {
     const known = places.flatMap(({ id, members = [] }) => [id, ...members]).flatMap((id) => byId.get(id) ?? []);
-    return severities.find((one) => known.some(({ severity }) => severity === one));
+    return ['critical', 'high', 'medium', 'low'].find((one) => known.some(({ severity }) => severity === one));
   };
 }
