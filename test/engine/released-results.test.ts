@@ -1,6 +1,8 @@
 import { cpSync, readdirSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import vm from 'node:vm';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { provenanceOf } from '../../src/engine/provenance.ts';
 import { limits } from '../../src/link/query/limits.ts';
@@ -13,6 +15,13 @@ const repositories = readdirSync(path.join(FIXTURES, 'repositories'), { withFile
   .map(({ name }) => `repositories/${name}`);
 
 function releaseAfterEveryPhase(): void {
+  // In a worker whose heap other files have filled, each release would force a full garbage collection.
+  const collector = vi.spyOn(vm, 'runInNewContext').mockReturnValue(() => undefined);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    collector.mockRestore();
+    syncBuiltinESMExports();
+  });
   const usual = { ...limits.query };
   onTestFinished(() => void Object.assign(limits.query, usual));
   Object.assign(limits.query, { keptEvaluations: 0, keptEvaluationsPerFile: 0 });
