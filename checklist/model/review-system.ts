@@ -185,11 +185,12 @@ export interface RiskScore {
   /** The product of the next three. */
   readonly total: number;
   readonly consequence: number;
+  /** 1 since 0.13.0. */
   readonly certainty: number;
   readonly reach: number;
   /** Orders risks with the same stakes. */
   readonly weight?: number;
-  /** What raised or lowered the consequence or the certainty. */
+  /** What raised or lowered the consequence or the certainty. Nothing does since 0.13.0. */
   readonly reasons: readonly string[];
 }
 

@@ -64,12 +64,14 @@ export function libraryLayer(program: Program, ref: CallRef, callee: OperationCa
   };
 }
 
-/** The details for the finding's advice: `off` disables the retries, as `maxRetries: 0` does, and `answers` are the retried statuses. */
-function layerAdvice({ attempts, answers, unless }: RetryFacts): Partial<RetryLayer> {
+/** The catalog's details, for the finding's advice and for programs. `off` disables the retries, as `maxRetries: 0` does. */
+function layerAdvice({ attempts, answers, clientErrors, obeysRetryAfter, unless }: RetryFacts): Partial<RetryLayer> {
   const [option = ''] = attempts.paths;
   return {
     ...(unless?.method !== undefined && { off: `.${unless.method}(${String(unless.equals)})` }),
-    ...(option !== '' && { off: singleAttemptOption(attempts, option) }),
+    ...(option !== '' && { off: singleAttemptOption(attempts, option), attemptsOption: option }),
+    ...(clientErrors !== undefined && { clientErrors }),
+    ...(obeysRetryAfter && { obeysRetryAfter }),
     ...(answers !== undefined && { answers }),
   };
 }

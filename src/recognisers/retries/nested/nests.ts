@@ -23,11 +23,13 @@ import { layersAround } from './enclosing-layers.ts';
 import { retriesOnlyContentErrors } from './error-filters.ts';
 import { layerKey, type CodeLayer } from './layer.ts';
 import { libraryLayer, libraryRetry, possibleLibraryLayer } from './library-layer.ts';
+import { repeatsOnlyRequest, retriesMoreThanInnerLayers } from './outer-layer.ts';
 import { missesResolvedError } from './resolved-errors.ts';
 import { retriedByCode, retriedByLibrary, retryDifferentFailures } from './retried-statuses.ts';
 import { isRethrownAsUnretried } from './wrapped-errors.ts';
 
 interface Nest {
+  readonly outer: CodeLayer;
   readonly outermost: RetryLayer;
   /** The other layers, from the outside in. */
   readonly inner: readonly RetryLayer[];
@@ -99,7 +101,7 @@ function nestsUnder(program: Program, outer: CodeLayer): readonly Nest[] {
   const outermost = describeLayer(program, outer);
   if (outermost === undefined || outermost.endless === true) return [];
   return paths
-    .map(({ request, inner }): Nest => ({ outermost, inner: distinctLayers([outermost, ...inner]).slice(1), request }))
+    .map(({ request, inner }): Nest => ({ outer, outermost, inner: distinctLayers([outermost, ...inner]).slice(1), request }))
     .filter(isReportable)
     .sort((a, b) => multipliedAttempts(b) - multipliedAttempts(a));
 }
@@ -177,8 +179,13 @@ const describeLayer = defineQuery((_program: Program, layer: CodeLayer): RetryLa
 });
 
 /** One site at the outermost layer, and one at each inner code layer that points back to it. */
-function sitesOfNest(program: Program, { outermost, inner, request }: Nest): readonly RetryNest[] {
-  const shared = { layers: [outermost, ...inner], call: describeRequest(program, request) };
+function sitesOfNest(program: Program, { outer, outermost, inner, request }: Nest): readonly RetryNest[] {
+  const shared = {
+    layers: [outermost, ...inner],
+    call: describeRequest(program, request),
+    ...(repeatsOnlyRequest(program, outer, request) && { repeatsOnlyCall: true as const }),
+    ...(retriesMoreThanInnerLayers(program, outer, request) && { innerIsNarrower: true as const }),
+  };
   const innerKeys = new Set(inner.map(layerKey));
   const callPath = describeCallPath(request).filter((step) => !innerKeys.has(layerKey(step)));
   return [

@@ -22,7 +22,7 @@ export function missesResolvedError(program: Program, outer: CodeLayer, request:
 }
 
 /** Whether an attempt may throw after the request has resolved: on its call path, or in the project helper that retries it. */
-function mayThrowOnResult(program: Program, outer: CodeLayer, { hops, ref }: Outgoing): boolean {
+export function mayThrowOnResult(program: Program, outer: CodeLayer, { hops, ref }: Outgoing): boolean {
   return [...callbackCallsOfHelper(program, outer), ...hops, ref].some((step) => {
     const { unit, call } = step;
     // What follows the `try` block of a retry runs only when the attempts have ended.
