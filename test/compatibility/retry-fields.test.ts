@@ -45,10 +45,25 @@ describe.each([
   it.each([
     [true, 'return answer.output_text;'],
     [undefined, "return await fetch(process.env.STORE, { method: 'PUT', body: answer.output_text });"],
+    [true, "console.log('answered'); return answer;"],
     [undefined, 'return await store.save(answer);'],
+    [undefined, 'return JSON.parse(answer.output_text);'],
+    [undefined, 'if (answer.output_text) return answer;'],
     [undefined, "if (answer.output_text === '') throw new Error('empty'); return answer;"],
   ])('has repeatsOnlyCall %s if the attempt goes on with %s', async (expected, rest) => {
     expect((await nestIn(OPENAI, retried(`${ASK} ${rest}`))).repeatsOnlyCall).toBe(expected);
+  });
+
+  it.each([
+    [true, 'return await ask(input);'],
+    [undefined, "await ask('first'); return await ask(input);"],
+  ])('has repeatsOnlyCall %s for %s', async (expected, attempt) => {
+    const wrapper = `${OPENAI} async function ask(input) { ${ASK} return answer; }`;
+    expect((await nestIn(wrapper, retried(attempt))).repeatsOnlyCall).toBe(expected);
+  });
+
+  it('does not take a library with an unknown number of attempts for narrower', async () => {
+    expect(await nestIn(STRIPE, retried('return await stripe.customers.retrieve(input);'))).not.toHaveProperty('innerIsNarrower');
   });
 
   it.each([

@@ -1,6 +1,6 @@
 /** Decides whether a retry can react to the result of a request, and so to an error that the request resolves with. */
 import { responses } from '../../../catalog/index.ts';
-import { callsWithin, enclosing, enclosingTries } from '../../../link/ir/index.ts';
+import { callsWithin, enclosing, enclosingTries, functionBody, type Block } from '../../../link/ir/index.ts';
 import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
 import { mayThrowAfter } from '../effects/failure-visibility.ts';
@@ -18,16 +18,21 @@ export function missesResolvedError(program: Program, outer: CodeLayer, request:
     .some((name) => responses.rejectingOptions.includes(name));
   // A hand-written retry may repeat after a test such as `if (error)`. A loop or recursion with unknown paths is assumed to.
   const mayTestResult = outer.paths?.failurePaths.some(({ failure }) => failure?.by === 'test') ?? outer.retriedCalls.length > 0;
-  return !mayReject && !mayTestResult && !mayThrowOnResult(program, outer, request);
+  return (
+    !mayReject && !mayTestResult && !stepsOfAttempt(program, outer, request).some(([step, block]) => mayThrowAfter(program, step, block))
+  );
 }
 
-/** Whether an attempt may throw after the request has resolved: on its call path, or in the project helper that retries it. */
-export function mayThrowOnResult(program: Program, outer: CodeLayer, { hops, ref }: Outgoing): boolean {
-  return [...callbackCallsOfHelper(program, outer), ...hops, ref].some((step) => {
+/**
+ * The calls that receive the request's result within an attempt: on its call path, and in the project helper that retries it.
+ * Each comes with the block in which the attempt goes on.
+ */
+export function stepsOfAttempt(program: Program, outer: CodeLayer, { hops, ref }: Outgoing): readonly (readonly [CallRef, Block])[] {
+  return [...callbackCallsOfHelper(program, outer), ...hops, ref].map((step) => {
     const { unit, call } = step;
     // What follows the `try` block of a retry runs only when the attempts have ended.
     const isRetried = outer.retriedCalls.includes(call) || enclosing(unit, call).some(({ region }) => region.kind === 'loop');
-    return mayThrowAfter(program, step, isRetried ? enclosingTries(unit, call).at(-1)?.block : undefined);
+    return [step, (isRetried ? enclosingTries(unit, call).at(-1)?.block : undefined) ?? functionBody(unit, call.function)];
   });
 }
 
