@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { RetryNest } from '../../src/link/program-facts.ts';
 import { inHelper, inLoop, run, STRIPE } from '../support/rules/retry-layers.ts';
 
 const OPENAI = "import OpenAI from 'openai'; const ai = new OpenAI();";
 const ASK = 'const answer = await ai.responses.create({ input });';
 
-async function nestIn(setup: string, body: string) {
+async function nestIn(setup: string, body: string): Promise<RetryNest> {
   const { sites } = await run(['no-nested-retry'], `${setup} export async function load(input, store) { ${body} }`);
   const nests = sites.flatMap((file) => file.nests).filter(({ role }) => role === 'outermost');
   expect(nests).toHaveLength(1);
@@ -56,6 +57,8 @@ describe.each([
 
   it.each([
     [true, 'return await ask(input);'],
+    [undefined, 'const text = await pRetry(() => ask(input), { retries: 2 }); return JSON.parse(text);'],
+    [undefined, 'let text; try { text = await ask(input); } finally { input = null; } return JSON.parse(text);'],
     [undefined, "await ask('first'); return await ask(input);"],
   ])('has repeatsOnlyCall %s for %s', async (expected, attempt) => {
     const wrapper = `${OPENAI} async function ask(input) { ${ASK} return answer; }`;

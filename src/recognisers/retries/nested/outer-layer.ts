@@ -1,5 +1,5 @@
 /** Decides what would be lost if the outer layer of a nest were removed. No rule asks: the answers are for programs that read the sites. */
-import { endsAfter, isRegion, nodesIn, type Block } from '../../../link/ir/index.ts';
+import { endsAfter, endsInReturnOrThrow, functionBody, isRegion, nodesIn, type Block } from '../../../link/ir/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
@@ -20,17 +20,21 @@ export function repeatsOnlyRequest(program: Program, outer: CodeLayer, request: 
     ...retriedCalls.map((call) => reachOfCall(program, { unit, call })),
     ...functions.map((fn) => reachOfFunction(program, fn)),
   ];
+  const inner = layersBetween(program, outer, request) ?? [];
+  const hops = [...request.hops, ...inner.flatMap((layer) => (layer.call === undefined ? [] : { unit: layer.unit, call: layer.call }))];
+  const steps = [outer, ...inner].flatMap((layer) => stepsOfAttempt(program, layer, { ...request, hops }));
   const remote = reaches.flatMap(({ calls }) => calls);
   return (
     reaches.every(({ complete }) => complete) &&
     [...remote, ...requestsOfLayer(program, outer)].every(({ ref }) => ref.call === request.ref.call) &&
     outer.paths?.failurePaths.some(({ failure }) => failure?.by === 'test') !== true &&
-    stepsOfAttempt(program, outer, request).every(([step, block]) => endsAttempt(program, step, block))
+    steps.every(([step, block]) => endsAttempt(program, step, block))
   );
 }
 
-/** Whether it is the block's only remote step, and only logs follow it. Any other call may reject the result, as `JSON.parse` does. */
+/** Whether it is the block's only remote step, and only logs follow until it returns. Any other call may reject the result, as `JSON.parse` does. */
 function endsAttempt(program: Program, { unit, call }: CallRef, block: Block): boolean {
+  if (block !== functionBody(unit, call.function) && !endsInReturnOrThrow(block)) return false;
   return nodesIn(block).every((node) => {
     if (node === call) return true;
     if (node.kind !== 'call') return !isRegion(node) || !endsAfter(node, call);
