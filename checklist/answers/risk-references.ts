@@ -64,7 +64,10 @@ function targetOf(id: string, context: RiskContext, visited: readonly string[]):
   if (items.some(({ item }) => item === id)) return closedIfAbsent(id, true);
 
   const isNamed = (fingerprint: string): boolean => namesFingerprint(id, fingerprint);
-  const answer = hotspots.find((given) => [...fingerprintsOf(given), ...Object.values(given.recordedIds ?? {})].some(isNamed));
+  // The id in the file comes first: it may have passed to equal code since.
+  const answer =
+    hotspots.find(({ recordedIds = {} }) => Object.values(recordedIds).some(isNamed)) ??
+    hotspots.find((given) => fingerprintsOf(given).some(isNamed));
   if (answer)
     return follow(coverFinder(risks, reviewed.date)(answer)?.id) ?? closedIfAbsent(shortId(answer.fingerprint), !reviewed.isPartial);
 

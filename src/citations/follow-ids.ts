@@ -17,12 +17,17 @@ export function followIds(
   citations: Citations,
 ): ReadonlyMap<string, string> {
   const moves = new Map<string, string>();
+  const unfound: (readonly [string, Citation])[] = [];
   for (const { id, places = [] } of recorded) {
     const [today] = places.flatMap((place) => citations.findSubject(place, id, subjects)?.fingerprint ?? []);
     if (today !== undefined && today !== id) moves.set(id, today);
-    // An id that names nothing keeps the entry, as for any subject that is gone.
-    if (today === undefined && passedToTwin({ id, places }, subjects, citations)) moves.set(id, hash([id, places[0]?.digest], id.length));
+    const own = today === undefined && places.find((place) => citedMember(place, [id]) !== undefined && !isSupporting(place));
+    if (own) unfound.push([id, own]);
   }
+  // Equal code is numbered in order, so the next copy gets the fingerprint of one that is gone. That entry gets an id that names nothing.
+  const claimed = new Set(moves.values());
+  for (const [id, own] of unfound)
+    if (claimed.has(id) || namesOtherLine(id, own, subjects, citations)) moves.set(id, hash([id, own.digest], id.length));
   const isTaken = ([id, today]: readonly [string, string]): boolean =>
     recorded.some((other) => other.id !== id && (moves.get(other.id) ?? other.id) === today);
   // An entry that has to stay can block another in turn.
@@ -30,11 +35,10 @@ export function followIds(
   return moves;
 }
 
-/** Equal code in one file is told apart by a counter. If the first is no longer reported, the next one gets its fingerprint. */
-function passedToTwin({ id, places = [] }: RecordedId, subjects: readonly Subject[], citations: Citations): boolean {
-  const own = places.find((place) => citedMember(place, [id]) !== undefined && !isSupporting(place));
-  const holder = own && subjects.find(({ fingerprint }) => fingerprint === id)?.location;
-  if (own === undefined || holder === undefined) return false;
+/** Whether the cited code is unchanged, and yet its fingerprint belongs to another line. */
+function namesOtherLine(id: string, own: Citation, subjects: readonly Subject[], citations: Citations): boolean {
+  const holder = subjects.find(({ fingerprint }) => fingerprint === id)?.location;
+  if (holder === undefined) return false;
   const { status, path, line } = citations.resolve(own);
   return status === 'current' && (path !== holder.path || line !== holder.start.line);
 }

@@ -1,10 +1,9 @@
 /** The one way in which requests become edits of the answers file. */
-import { isDeepStrictEqual } from 'node:util';
 import type { AnswersFile } from '../../../checklist/index.ts';
 import { resolveReferences, storedEntries, type EntryEdit } from '../index.ts';
 import { applyBatch } from './apply-batch.ts';
 import type { Change, Context } from './apply-request.ts';
-import { refileDisplaced } from './displaced.ts';
+import { findDisplaced, refiled, refiledRequest } from './displaced.ts';
 import { editsBetween, keyOf, type Entry } from './entries.ts';
 import type { Malformed, Request } from './request.ts';
 import { inFile, inScope } from './scope.ts';
@@ -25,14 +24,10 @@ export function changeRecord(file: AnswersFile, planFor: (entries: readonly Entr
   const service = context.serviceReview?.service;
   const before = inScope(storedEntries(resolveReferences(file)), service);
   const plan = planFor(before);
-  const refiled = refileDisplaced(before, context);
-  const requests = plan.requests.map((request) => {
-    if ('error' in request || request.shown === undefined || refiled.entries === before) return request;
-    const { shown } = request;
-    const index = before.findIndex((entry) => keyOf(entry) === keyOf(shown) && isDeepStrictEqual(entry.values, shown.values));
-    return { ...request, shown: refiled.entries[index] ?? shown };
-  });
-  const { entries, changes, retired } = applyBatch(refiled.entries, requests, refiled.context, file.retired);
+  const { moves, context: today } = findDisplaced(before, context);
+  const requests = plan.requests.map((request) => ('error' in request ? request : refiledRequest(request, moves)));
+  const stored = before.map((entry) => refiled(entry, moves));
+  const { entries, changes, retired } = applyBatch(stored, requests, today, file.retired);
   const edits = editsBetween(before, plan.finish?.(entries) ?? entries).map((edit) => ({
     ...edit,
     retires: retired.get(keyOf(edit)) ?? [],

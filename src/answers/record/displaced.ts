@@ -1,40 +1,65 @@
 /** A fingerprint can pass to equal code in the same file. An entry for that code must not overwrite the one that is stored under it. */
-import type { FileEntry, Review } from '../../../checklist/index.ts';
+import { namesFingerprint, printedId, type FileEntry, type Review } from '../../../checklist/index.ts';
+import { InputError } from '../../base/input-error.ts';
 import { citedFor, citedMember, followIds } from '../../citations/index.ts';
 import type { Context } from './apply-request.ts';
 import { entryOf, recordedIds, type Entry } from './entries.ts';
 import { answerableCode, currentId } from './page-places.ts';
+import type { Request } from './request.ts';
 
-interface Refiled {
-  /** In their given order. */
-  readonly entries: readonly Entry[];
+type Moves = ReadonlyMap<string, string>;
+
+interface Displaced {
+  /** Today's id for each stored id that now names other code. */
+  readonly moves: Moves;
+  /** For entries and requests that were refiled with those moves. */
   readonly context: Context;
 }
 
-/** Gives today's id to each entry whose stored id now names other code. The returned context takes such an id for that code. */
-export function refileDisplaced(entries: readonly Entry[], context: Context): Refiled {
+export function findDisplaced(entries: readonly Entry[], context: Context): Displaced {
   const { review, serviceReview, citations } = context;
-  if (review === undefined) return { entries, context };
-  const subjects = [...answerableCode(review).values(), ...review.findings];
+  const subjects = review ? [...answerableCode(review).values(), ...review.findings] : [];
   const passedOn = new Set(subjects.map(({ fingerprint }) => fingerprint).filter((id) => currentId(id, review) !== id));
-  if (passedOn.size === 0) return { entries, context };
+  if (review === undefined || passedOn.size === 0) return { moves: new Map(), context };
   // The review may be older than the file, so the entries are followed again.
   const recorded = entries.flatMap((entry) => recordedIds(entry).map((id) => ({ id, places: entry.values.places })));
-  const moves = new Map([...followIds(recorded, subjects, citations)].filter(([id]) => passedOn.has(id)));
   return {
-    entries: entries.map((entry) => (recordedIds(entry).some((id) => moves.has(id)) ? moved(entry, moves) : entry)),
+    moves: new Map([...followIds(recorded, subjects, citations)].filter(([id]) => passedOn.has(id))),
     context: { ...context, review: withoutMoves(review, passedOn), serviceReview: serviceReview && withoutMoves(serviceReview, passedOn) },
   };
 }
 
-function moved(entry: Entry, moves: ReadonlyMap<string, string>): Entry {
+/** With today's ids, also where it names another entry. The same object if none has moved. */
+export function refiled(entry: Entry, moves: Moves): Entry {
   const { section, id, values } = entry;
-  const today = (one: string): string => moves.get(one) ?? one;
+  const { also = [], risks = [], duplicateOf = '' } = values;
+  const today = (one: string): string => movedId(one, moves) ?? one;
+  if ([id, ...also, ...risks, duplicateOf].every((one) => today(one) === one)) return entry;
   const places = values.places?.map((place) => {
     const member = citedMember(place, recordedIds(entry));
     return member === undefined ? place : citedFor(place, today(member));
   });
-  return entryOf(section, today(id), { ...values, also: values.also?.map(today), places });
+  return entryOf(section, today(id), {
+    ...values,
+    also: also.map(today),
+    risks: risks.map(today),
+    duplicateOf: today(duplicateOf),
+    places,
+  });
+}
+
+/** Refuses to remove by an id that names one entry in the file and another in the review. */
+export function refiledRequest(request: Request, moves: Moves): Request {
+  const { ids, remove, seen, shown } = request;
+  if (shown) return { ...request, shown: refiled(shown, moves) };
+  const ambiguous = remove && !seen ? ids.find((id) => movedId(id, moves) !== undefined) : undefined;
+  if (ambiguous === undefined) return request;
+  throw new InputError(`the id ${printedId(ambiguous)} has passed to equal code since it was recorded; name the entry as FILE:LINE`);
+}
+
+/** A shortened id stays as short. */
+function movedId(id: string, moves: Moves): string | undefined {
+  return [...moves].find(([stored]) => namesFingerprint(id, stored))?.[1].slice(0, id.length);
 }
 
 function withoutMoves(review: Review, from: ReadonlySet<string>): Review {

@@ -1,6 +1,7 @@
 export { applyRequest, type Change, type Context } from './apply-request.ts';
 export { changeRecord, type Plan } from './change-record.ts';
 export { citeTyped, distinctPlaces, type CodeBase } from './cited-places.ts';
+export { findDisplaced, refiled, refiledRequest } from './displaced.ts';
 export { isDraft, recordedIds, type Entry } from './entries.ts';
 export { askedPlaces, currentId } from './page-places.ts';
 export { hasAnswerTo, planImport, type ImportPlan, type SavedAnswers } from './plan-import.ts';

@@ -1,7 +1,18 @@
 /** Which drafts can be confirmed together, and what a person reads before doing so. */
 import { createHash } from 'node:crypto';
 import { formatPlace } from '../../answers/index.ts';
-import { applyRequest, checkDuplicate, ITEMS, risksById, type Context, type Entry, type Request } from '../../answers/record/index.ts';
+import {
+  applyRequest,
+  checkDuplicate,
+  findDisplaced,
+  ITEMS,
+  refiled,
+  refiledRequest,
+  risksById,
+  type Context,
+  type Entry,
+  type Request,
+} from '../../answers/record/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { OpenEntry } from './open-entries.ts';
 import type { Recorder } from './recorder.ts';
@@ -18,7 +29,7 @@ const DIGEST_LENGTH = 12;
 
 export async function readDrafts(recorder: Recorder): Promise<Drafts> {
   const open = await recorder.open();
-  const context = recorder.context();
+  const { moves, context } = findDisplaced(recorder.entries(), recorder.context());
   const risks = risksById(recorder.entries());
   const ready: OpenEntry[] = [];
   const excluded: Drafts['excluded'][number][] = [];
@@ -29,7 +40,7 @@ export async function readDrafts(recorder: Recorder): Promise<Drafts> {
       checkCurrent(entry.stored, context);
       const { duplicateOf, outcome } = entry.stored.values;
       if (duplicateOf !== undefined) checkDuplicate(entry.stored.id, duplicateOf, risks, context);
-      const { changes } = applyRequest([entry.stored], confirmationOf(entry), context);
+      const { changes } = applyRequest([refiled(entry.stored, moves)], refiledRequest(confirmationOf(entry), moves), context);
       const cited = changes.flatMap((change) => change.entry.values.places ?? []);
       // A fixed risk keeps its recorded places, but the reader needs today's code.
       const places = outcome === 'fixed' ? entry.places : cited;
