@@ -23,6 +23,12 @@ describe('missing timeouts in the terminal', () => {
     expect(times(output, '> 1 │')).toBe(1);
   });
 
+  it('keep the cautions of their fix if there is no helper to share', async () => {
+    const load = "import request from 'requestretry';\nexport const load = (url) => request({ url });\n";
+    const output = await run(service({ 'a.js': load, 'b.js': load, 'c.js': load }), 'check');
+    expect(output).toMatch(/3 uses of requestretry[^]*`timeout: 30000` in the options\. Lower it .*\n {2}3 places:/);
+  });
+
   it('sets payments, streams and slow calls apart', async () => {
     const root = service({
       ...THREE,
