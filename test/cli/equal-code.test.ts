@@ -87,6 +87,13 @@ describe.each([
     expect(await states()).toEqual({ a: 'orphaned', b: 11, c: 15 });
   });
 
+  it('say which answer a new one replaces', async () => {
+    const { answerAt } = await withTwoDismissed();
+    expect(await answerAt('b', '--dismiss', 'Checked again')).toMatch(/It replaces (fine|why) "b", by team, on \d{4}/);
+    expect(await answerAt('b', '--dismiss', 'Checked again')).not.toContain('replaces');
+    expect(await answerAt('c', '--dismiss', 'c')).not.toContain('replaces');
+  });
+
   it('are removed by their line, and not by an id that has passed on', async () => {
     const { root, cureElsewhere, answer, states } = await withTwoDismissed();
     cureElsewhere('a');

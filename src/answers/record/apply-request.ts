@@ -13,6 +13,7 @@ import { changedKeys, isWholeDraft, titledSectionOf, type Request } from './requ
 import { recordedIds, entryOf, type Entry } from './entries.ts';
 import { asOutcome, checkNotClosed, concernsOutcome, withOutcome, withoutOutcome } from './risk-outcome.ts';
 import { signedRisk } from './risk-signature.ts';
+import { replacementNote } from './said.ts';
 import { belongsToScope } from './scope.ts';
 import { hasChosenId, isSystemRisk, ownPlaces, printedId, subjectsOf, type Subject } from './subjects.ts';
 
@@ -63,11 +64,13 @@ export function applyRequest(
       checkComplete(change.entry, change.action === 'recorded' && !request.seen, context.date);
       entries = [...entries, change.entry];
     }
+    const hasOwnNote = isWholeDraft(typed) || (typed.seen !== undefined && isSystemRisk(subject));
     changes.push({
       ...change,
       uncovers: uncoveredRisk(existing[0], change),
       notes: [
         ...(typed.notes ?? []),
+        ...(hasOwnNote ? [] : existing.flatMap(({ values }) => replacementNote(values, change.entry.values) ?? [])),
         ...lossNotes(typed, existing[0], change.entry),
         ...((request.dismissed ?? request.confirm) ? dismissalNotes(change.entry, context.review) : []),
       ],
@@ -309,7 +312,7 @@ function restOfGroup(entry: Entry, subject: Subject, context: Context): Entry | 
   const staying = linesOf([id, ...also]);
   const leaving = linesOf(subject.ids).filter((line) => !staying.includes(line));
   const places = entry.values.places?.filter((place) =>
-    isSupporting(place)
+    isSupporting(place) || citedMember(place, recordedIds(entry)) !== undefined
       ? citedMember(place, [id, ...also]) !== undefined
       : !leaving.includes(formatPlace(context.citations.estimate(place))),
   );

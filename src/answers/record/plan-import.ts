@@ -11,6 +11,7 @@ import { recordedIds, type Entry } from './entries.ts';
 import { askedPlaces } from './page-places.ts';
 import { takesBack, type Request, type SavedAnswer } from './request.ts';
 import { peopleOf } from './risk-signature.ts';
+import { describe, SAID_KEYS } from './said.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
 import { reopensRisk, riskObstacle, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
 import { dismissesNewLine, splitDismissals, triageObstacle, triageRequest } from './saved-triage.ts';
@@ -64,20 +65,6 @@ type ImportContext = Context & { readonly review: Review; readonly versionsOf: F
 type Decision = 'unchanged' | 'record' | { readonly advice: string; readonly kept?: Entry | undefined };
 
 const SHORT_DIGITS = 8;
-const SAID_KEYS = [
-  'dismissed',
-  'title',
-  'severity',
-  'reason',
-  'rating',
-  'verdict',
-  'answer',
-  'why',
-  'outcome',
-  'expires',
-  'owner',
-  'due',
-] as const;
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
@@ -303,11 +290,4 @@ function agrees(answer: SavedAnswer, said: EntryValues | undefined, date: string
   const endsDraft =
     !isAssignment(answer) && said?.proposed === true && (answer.dismissed ?? answer.title ?? answer.rating ?? answer.verdict) !== undefined;
   return !endsDraft && SAID_KEYS.every((key) => answer[key] === undefined || answer[key] === (said?.[key] ?? ''));
-}
-
-function describe(said: EntryValues | SavedAnswer): string {
-  const labels: Readonly<Record<string, string>> = { dismissed: 'fine', title: 'risk', verdict: 'outcome' };
-  const parts = SAID_KEYS.flatMap((key) => (said[key] ? `${labels[key] ?? key} "${said[key]}"` : []));
-  if ('reopen' in said) parts.unshift('reopened');
-  return [parts.join(', ') || 'no answer', said.by && `by ${said.by}`, said.on && `on ${said.on}`].filter(Boolean).join(', ');
 }
