@@ -12,7 +12,7 @@ import { digestLines } from './match-lines.ts';
 import { hull, type TokenRange } from './outline/outline.ts';
 import { redactOther } from './redact-other.ts';
 import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, only, tokensOnLine, visibleTokens, type EditedLines } from './select-code.ts';
-import { isSubjectOfLines, subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
+import { citesSubjectOf, keepsLength, startsIn, subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
 import { citedFor } from './support.ts';
 
 /** The lines of a file without possible secrets, or undefined if it cannot be shown. */
@@ -132,17 +132,18 @@ export class Citations {
     return { ...this.#stale(place, this.#editedLines(place, found.path, found.edited, digest)), ...(change && { change }) };
   }
 
-  /** The hotspot or finding that was cited under this fingerprint, if its code is unchanged or its own lines are. */
-  findSubject(citation: Citation, fingerprint: string, subjects: readonly Subject[]): Subject | undefined {
+  /** The hotspot or finding that was cited. If it was edited itself, it must be the only one of its kind on the cited lines. */
+  findSubject(citation: Citation, subjects: readonly Subject[]): Subject | undefined {
     const digest = parseDigest(citation.digest ?? '');
-    if (digest?.subjectId !== subjectIdOf(fingerprint) || digest.subjectKey === '') return undefined;
+    if (!digest) return undefined;
     const found = this.#find(citation.path, digest);
     if (!found) return undefined;
     const outline = this.#files.outline(found.path);
     const inFile = subjects.filter(({ location }) => location.path === found.path);
     if ('code' in found) return only(inFile.filter((one) => subjectKeyOf(outline, found.code, one) === digest.subjectKey));
-    if (found.edited.change !== 'surroundings' || inFile.some((one) => one.fingerprint === fingerprint)) return undefined;
-    return only(inFile.filter((one) => isSubjectOfLines(outline, found.edited, digest, one)));
+    const onLines = inFile.filter((one) => startsIn(outline, found.edited, one));
+    const intact = found.edited.change === 'surroundings' ? onLines.filter((one) => keepsLength(outline, digest, one)) : [];
+    return only(intact) ?? only(onLines.filter((one) => citesSubjectOf(citation, one)));
   }
 
   #find(recorded: string, digest: Digest): Located | undefined {

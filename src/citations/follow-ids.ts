@@ -1,5 +1,8 @@
-/** A fingerprint contains a path and code text, so a rename or a formatter changes it. An entry follows while its own lines are intact. */
-import type { Citation } from '../../checklist/index.ts';
+/**
+ * A fingerprint changes with the path and the code, and equal code is numbered in order, so it can pass to a copy.
+ * An entry therefore goes where its citation leads.
+ */
+import type { Citation, ResolvedCitation } from '../../checklist/index.ts';
 import type { Citations } from './citations.ts';
 import { hash } from './digest.ts';
 import type { Subject } from './subject.ts';
@@ -16,29 +19,36 @@ export function followIds(
   subjects: readonly Subject[],
   citations: Citations,
 ): ReadonlyMap<string, string> {
-  const moves = new Map<string, string>();
-  const unfound: (readonly [string, Citation])[] = [];
-  for (const { id, places = [] } of recorded) {
-    const [today] = places.flatMap((place) => citations.findSubject(place, id, subjects)?.fingerprint ?? []);
-    if (today !== undefined && today !== id) moves.set(id, today);
-    const own = today === undefined && places.find((place) => citedMember(place, [id]) !== undefined && !isSupporting(place));
-    if (own) unfound.push([id, own]);
+  const holders = new Map(subjects.map((subject) => [subject.fingerprint, subject]));
+  const cited = recorded.flatMap(({ id, places = [] }) => {
+    const own = places.find((place) => citedMember(place, [id]) !== undefined && !isSupporting(place));
+    if (own === undefined) return [];
+    const place = citations.resolve(own);
+    // A release can change the kind of a place, which then only its id identifies.
+    const today = citations.findSubject(own, subjects)?.fingerprint ?? (startsAt(holders.get(id), place) ? id : undefined);
+    return { id, today, doubt: doubtOf(place), nameless: hash([id, own.digest], id.length) };
+  });
+  // An entry without a citation has only its id.
+  const taken = new Set(recorded.map(({ id }) => id));
+  for (const { id } of cited) taken.delete(id);
+  const ids = new Map<string, string>();
+  const bestFirst = cited.toSorted((a, b) => a.doubt - b.doubt || Number(b.id === b.today) - Number(a.id === a.today));
+  for (const { id, today, nameless } of bestFirst) {
+    if (ids.has(id)) continue;
+    const unfound = holders.has(id) ? nameless : id;
+    const chosen = today === undefined || taken.has(today) ? unfound : today;
+    taken.add(chosen);
+    ids.set(id, chosen);
   }
-  // Equal code is numbered in order, so the next copy gets the fingerprint of one that is gone. That entry gets an id that names nothing.
-  const claimed = new Set(moves.values());
-  for (const [id, own] of unfound)
-    if (claimed.has(id) || namesOtherLine(id, own, subjects, citations)) moves.set(id, hash([id, own.digest], id.length));
-  const isTaken = ([id, today]: readonly [string, string]): boolean =>
-    recorded.some((other) => other.id !== id && (moves.get(other.id) ?? other.id) === today);
-  // An entry that has to stay can block another in turn.
-  for (let blocked = [...moves].find(isTaken); blocked; blocked = [...moves].find(isTaken)) moves.delete(blocked[0]);
-  return moves;
+  return new Map([...ids].filter(([id, today]) => id !== today));
 }
 
-/** Whether the cited code is unchanged, and yet its fingerprint belongs to another line. */
-function namesOtherLine(id: string, own: Citation, subjects: readonly Subject[], citations: Citations): boolean {
-  const holder = subjects.find(({ fingerprint }) => fingerprint === id)?.location;
-  if (holder === undefined) return false;
-  const { status, path, line } = citations.resolve(own);
-  return status === 'current' && (path !== holder.path || line !== holder.start.line);
+function startsAt(subject: Subject | undefined, { path, line, lost }: ResolvedCitation): boolean {
+  return lost !== true && subject?.location.path === path && subject.location.start.line === line;
+}
+
+/** Of two entries that lead to one place, it goes to the one whose code has changed less. */
+function doubtOf({ status, change }: ResolvedCitation): number {
+  if (status === 'current') return 0;
+  return change === 'surroundings' ? 1 : 2;
 }

@@ -11,6 +11,8 @@ const EDGE_TOKENS = 6;
 const NAME_TOKENS = 12;
 const LINE_WORDS = 4;
 const MAX_GROWTH = 4;
+/** In tokens. The search for what a line has gained is quadratic. */
+const MAX_EXTENDED = 200;
 
 type Region = readonly IndexedToken[];
 
@@ -85,18 +87,28 @@ function findIntact(outline: Outline, region: Region, digest: Digest, lines: Lin
 }
 
 /** Each end is located by its own tokens or by its neighbour's. What lies between must still have most of the words. */
-function findChanged(region: Region, { first }: Digest, lines: LinesDigest): EditedLines | undefined {
+function findChanged(region: Region, { first, subjectKey }: Digest, lines: LinesDigest): EditedLines | undefined {
   const head = findEdge(region, lines.head, lines.size);
   // Nothing locates a line within a string that has changed.
   if (head === undefined && first.lines > 0) return undefined;
   const tail = findEdge(region, lines.tail, -lines.size);
   const start = head ?? findEdge(region, lines.before, -Infinity);
-  const end = tail ?? findEdge(region, lines.after, Infinity);
-  if (start === undefined || end === undefined || end - start > (lines.size + EDGE_TOKENS) * MAX_GROWTH) return undefined;
+  if (start === undefined) return undefined;
+  const end = tail ?? findEdge(region, lines.after, Infinity) ?? (subjectKey === '' ? undefined : endOfExtended(region, start, lines));
+  if (end === undefined || end - start > (lines.size + EDGE_TOKENS) * MAX_GROWTH) return undefined;
   const between = region.slice(start, end);
   if (!hasMostWords(between, lines.words)) return undefined;
   const range = rangeOf(withoutAddedLines(between, lines, head === undefined, tail === undefined));
   return range && { ...range, change: 'lines' };
+}
+
+/** The end of the line at `start`, if it is the cited line with one run of tokens added, such as an option. */
+function endOfExtended(region: Region, start: number, { text, size }: LinesDigest): number | undefined {
+  const line = region.slice(start).filter((token) => token.line === region[start]?.line);
+  const added = line.length - size;
+  if (added <= 0 || size > MAX_EXTENDED) return undefined;
+  const isAddedAt = (index: number): boolean => index <= size && hashRun(line.toSpliced(index, added), 0, size, LINES_HASH) === text;
+  return [...line.keys()].some(isAddedAt) ? start + line.length : undefined;
 }
 
 /** An end that only its neighbour located may include new lines. They are dropped while enough tokens and all the words remain. */

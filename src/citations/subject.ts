@@ -41,12 +41,16 @@ export function citesSubjectOf({ digest = '' }: Citation, kind: Pick<Subject, 'r
   return false;
 }
 
-/** Whether the subject starts in these intact lines, and has the rule and the length of the one that was cited. */
-export function isSubjectOfLines(outline: Outline, lines: TokenRange, { first, subjectKey }: Digest, subject: Subject): boolean {
+export function startsIn(outline: Outline, lines: TokenRange, subject: Subject): boolean {
   const own = tokensOfSubject(outline, subject);
-  if (!own || own.start < lines.start || own.start >= lines.end) return false;
+  return own !== undefined && lines.start <= own.start && own.start < lines.end;
+}
+
+/** Whether the subject has the rule and the length of the one that was cited. */
+export function keepsLength(outline: Outline, { first, subjectKey }: Digest, subject: Subject): boolean {
+  const own = tokensOfSubject(outline, subject);
   // The code before the lines may have grown, so the key is computed at the recorded distance.
-  return subjectKeyOf(outline, { ...own, start: own.start - first.token }, subject) === subjectKey;
+  return own !== undefined && subjectKeyOf(outline, { ...own, start: own.start - first.token }, subject) === subjectKey;
 }
 
 export function subjectIdOf(fingerprint: string): string {

@@ -1,5 +1,5 @@
 /** What `path:line` names in place of an id: a place of the page, or a finding. */
-import type { Citation, Review } from '../../../checklist/index.ts';
+import { isLost, type Citation, type ResolvedCitation, type Review } from '../../../checklist/index.ts';
 import { formatPlace, isFingerprint } from '../index.ts';
 import { askedPlaces } from './page-places.ts';
 import { InputError } from '../../base/input-error.ts';
@@ -13,6 +13,10 @@ interface Candidate {
   readonly id: string;
   readonly text: string;
   readonly lines: readonly Citation[];
+}
+
+interface Recorded extends Candidate {
+  readonly lines: readonly ResolvedCitation[];
 }
 
 const NEAREST_LINES = 3;
@@ -53,7 +57,7 @@ function candidatesFor(request: Request, review: Review): readonly (readonly Can
     .flatMap(({ fingerprint: id, risk = '', note, what = note, path, line }): Candidate | [] =>
       id !== undefined && problems.has(risk) ? { section: 'triage', id, text: what, lines: [{ path, line }] } : [],
     );
-  const answers = (supporting: boolean): readonly Candidate[] =>
+  const answers = (supporting: boolean): readonly Recorded[] =>
     (review.hotspotAnswers ?? []).map(({ fingerprint: id, answer, why = answer, places: stored = [], citations = [] }) => ({
       section: 'hotspots',
       id,
@@ -64,10 +68,19 @@ function candidatesFor(request: Request, review: Review): readonly (readonly Can
     ...answers(false),
     ...(review.triage ?? [])
       .filter(({ id }) => isFingerprint(id))
-      .map(({ id, target, citations = [] }): Candidate => ({ section: 'triage', id, text: target?.what ?? '', lines: citations })),
+      .map(({ id, target, dismissed = 'a finding that is gone', citations = [] }): Recorded => ({
+        section: 'triage',
+        id,
+        text: target?.what ?? dismissed,
+        lines: citations,
+      })),
   ];
-  if (request.remove || request.confirm || request.rechecked) return [answered, [...places, ...findings], answers(true), steps];
+  // A lost citation has its recorded line, where other code may stand now.
+  const located = answered.map((entry) => ({ ...entry, lines: entry.lines.filter((cited) => !isLost(cited)) }));
+  if (request.remove || request.confirm || request.rechecked) return [located, answered, [...places, ...findings], answers(true), steps];
   // A finding takes no answer.
   if ((request.answer ?? request.title) !== undefined) return [places, steps, findings];
-  return [[...places, ...findings, ...answered.filter(({ section }) => section === 'triage')], steps];
+  const present = new Set(review.findings.map(({ fingerprint }) => fingerprint));
+  const triaged = located.filter(({ section }) => section === 'triage');
+  return [[...places, ...findings, ...triaged.filter(({ id }) => present.has(id))], steps, triaged];
 }

@@ -38,8 +38,9 @@ function dismissalToday(answer: SavedAnswer, moved: string | undefined, { findin
   const id = moved ?? answer.seen.ids[0];
   const finding = findings.find(({ fingerprint }) => fingerprint === moved);
   const sites = (answer.seen.sites ?? []).map((site, index) => {
+    if (moved === undefined || index > 0) return site;
     const today = citations.resolve(site);
-    return finding && index === 0 && today.status === 'current' ? citations.cite(today, finding) : site;
+    return finding && today.status === 'current' ? citations.cite(today, finding) : citedFor(site, moved);
   });
   const changed = answer.dismissed && sites.find((site) => citations.resolve(site).status === 'stale');
   return { ...answer, seen: { ...answer.seen, ids: [id], sites }, ...(changed && { notes: [changeNote(changed, id)] }) };
@@ -47,6 +48,6 @@ function dismissalToday(answer: SavedAnswer, moved: string | undefined, { findin
 
 function citeMoved(place: Citation, id: string, review: Review, citations: Citations): readonly Citation[] {
   const today = citations.resolve(place);
-  if (today.status !== 'current') return [citedFor(place, id)];
+  if (today.status !== 'current' || !answerableCode(review).has(id)) return [citedFor(place, id)];
   return isSupporting(place) ? [citedFor(citations.cite(today), id)] : citePlace([id], review, citations).slice(0, 1);
 }
