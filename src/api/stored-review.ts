@@ -20,7 +20,7 @@ const worker = object(
   { kind: text, name: text, at: place, driver: facts, repeats: facts },
   { id: text, handler: text, startedBy: text, platform: text },
 );
-const traits = object({ scope: text, code: text, target: text }, { reaches: text });
+const traits = object({ scope: text, code: text, target: text }, { reaches: text, route: text, loose: text });
 const hotspot = object(
   { fingerprint: text, status: text, question: text, items: list(text), location },
   { services: list(text), source: text, rule: text, observation: text },

@@ -50,13 +50,19 @@ function mistakeIn(entry: unknown): string | undefined {
   if (!isRecord(entry)) return 'must be an object';
   const missing = ['path', 'rule'].find((name) => typeof entry[name] !== 'string' || entry[name] === '');
   if (missing !== undefined) return `needs a "${missing}"`;
-  if (entry.traits !== undefined && !areTraits(entry.traits)) return 'needs "scope", "code" and "target" in its "traits"';
+  if (entry.traits !== undefined && !areTraits(entry.traits))
+    return 'needs "scope", "code" and "target" in its "traits", and every hash there must be a string';
   const malformed = ['fingerprint', 'key'].find((name) => !isHash(entry[name]));
   return malformed === undefined ? undefined : `needs a "${malformed}" of 32 hexadecimal digits`;
 }
 
 function areTraits(value: unknown): boolean {
-  return isRecord(value) && [value.scope, value.code, value.target, value.reaches ?? ''].every((part) => typeof part === 'string');
+  return (
+    isRecord(value) &&
+    [value.scope, value.code, value.target, value.reaches ?? '', value.route ?? '', value.loose ?? ''].every(
+      (part) => typeof part === 'string',
+    )
+  );
 }
 
 function isHash(value: unknown): boolean {

@@ -1,6 +1,6 @@
 import type { Finding } from '../../rules/shared/core/finding.ts';
 import type { BaselineEntry } from './format.ts';
-import { findingRounds, identityOf, pair, type Exists } from './pair.ts';
+import { findingRounds, identityOf, pair, siteOf, type Exists } from './pair.ts';
 
 /** The accepted findings of a repository. */
 export class Baseline {
@@ -32,19 +32,27 @@ export function matchBaseline({ entries }: Baseline, findings: readonly Finding[
 
 /**
  * The findings to report, in their order. When a set of identical findings has grown, any of them may be the new one, so
- * all are kept. Suppressed findings are always kept.
+ * all are kept, except those whose own site is accepted and has not grown. Suppressed findings are always kept.
  */
 export function unaccepted(findings: readonly Finding[], matches: Matches): readonly Finding[] {
-  const grown = new Set(findings.filter((finding) => isOpen(finding) && !matches.has(finding)).map((finding) => identityOf(finding).key));
-  return findings.filter((finding) => !isOpen(finding) || grown.has(identityOf(finding).key));
+  const open = findings.filter(isOpen);
+  const grown = new Set(open.filter((finding) => !matches.has(finding)).map((finding) => identityOf(finding).key));
+  const hasEntryAtSite = (finding: Finding): boolean => {
+    const site = siteOf(matches.get(finding)?.traits);
+    return site !== undefined && site === siteOf(finding.traits);
+  };
+  const groupOf = (finding: Finding): string => identityOf(finding).key + (siteOf(finding.traits) ?? '');
+  const inDoubt = new Set(open.filter((finding) => grown.has(identityOf(finding).key) && !hasEntryAtSite(finding)).map(groupOf));
+  return findings.filter((finding) => !isOpen(finding) || inDoubt.has(groupOf(finding)));
 }
 
-/** The entry for a finding. It leaves out `clearedIn`, which describes other code. */
+/** The entry for a finding. It leaves out `clearedIn` and `clearedSites`, which describe other code. */
 export function toEntry(finding: Finding): BaselineEntry {
   const { traits, ...identity } = identityOf(finding);
   if (traits === undefined) return identity;
-  const { scope, code, target, reaches, generic } = traits;
-  return { ...identity, traits: { scope, code, target, ...(reaches !== undefined && { reaches }), ...(generic === true && { generic }) } };
+  const { scope, code, target, route, loose, reaches, generic } = traits;
+  const optional = { ...(route && { route }), ...(loose && { loose }), ...(reaches && { reaches }), ...(generic && { generic }) };
+  return { ...identity, traits: { scope, code, target, ...optional } };
 }
 
 function isOpen({ suppression }: Finding): boolean {

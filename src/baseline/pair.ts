@@ -23,6 +23,14 @@ export function identityOf({ location, rule, fingerprint, baselineKey, traits }:
   return { path: location.path, rule, fingerprint, key: baselineKey ?? fingerprint, ...(traits && { traits }) };
 }
 
+/** The most cleared scopes or sites that a finding lists. Keeps the size of a report linear in the number of findings. */
+export const MAX_CLEARED = 32;
+
+/** The function, route and address of a finding. Unknown for one that was stored without its route. */
+export function siteOf(traits: Pick<Traits, 'scope' | 'route' | 'target'> | undefined): string | undefined {
+  return traits?.route === undefined ? undefined : traits.scope + traits.route + traits.target;
+}
+
 /** Maps each current item to its earlier partner. Among equal candidates, the first in the list wins. */
 export function pair<T>(earlier: readonly T[], current: readonly T[], rounds: readonly Round<T>[]): ReadonlyMap<T, T> {
   const partners = new Map<T, T>();
@@ -51,23 +59,45 @@ export function pair<T>(earlier: readonly T[], current: readonly T[], rounds: re
 
 /** The rounds for findings. The most exact come first, so that a copy never takes the partner of its original. */
 export function findingRounds(exists: Exists): readonly Round<Identity>[] {
-  const wasNotFixed = ({ traits: before }: Identity, { traits: now }: Identity): boolean =>
-    now?.clearedIn?.includes(before?.scope ?? '') !== true;
+  const wasNotFixed = (earlier: Identity, current: Identity): boolean =>
+    current.traits?.clearedIn?.includes(earlier.traits?.scope ?? '') !== true && isNotClearedAtSite(earlier, current);
   const hasMoved = (earlier: Identity, current: Identity): boolean => wasNotFixed(earlier, current) && !exists(earlier.path);
   const inPlace = (likeness: Likeness): Round<Identity> => ({ keyOf: keyBy(likeness, (path) => path), allows: wasNotFixed });
   const moved = (likeness: Likeness, places: readonly Place[]): readonly Round<Identity>[] =>
     places.map((place) => ({ keyOf: keyBy(likeness, place), allows: hasMoved }));
   return [
-    { keyOf: ({ fingerprint }) => fingerprint },
-    { keyOf: ({ key }) => key },
+    sameCode('fingerprint', onRoute(edited)),
+    sameCode('key', onRoute(edited)),
+    ...[unchanged, edited].map(onRoute).map(inPlace),
+    sameCode('key', ({ route, target }) => (route === undefined ? undefined : [target])),
+    sameCode('key', onRoute(addressEdited)),
+    sameCode(
+      'key',
+      onRoute(() => []),
+    ),
+    // Fingerprints number equal code by its order, so they decide only what routes and addresses have left open.
+    { keyOf: ({ fingerprint }) => fingerprint, allows: isNotClearedAtSite },
+    { keyOf: ({ key }) => key, allows: isNotClearedAtSite },
     inPlace(unchanged),
+    ...moved(onRoute(unchanged), [withoutExtension, stemOf, anywhere]),
     ...moved(unchanged, [withoutExtension, stemOf, anywhere]),
-    ...[edited, renamed, calleeRenamed, ifSpecific(sameTarget)].map(inPlace),
+    ...[edited, renamed, calleeRenamed, ifSpecific(sameTarget), onRoute(addressEdited)].map(inPlace),
     ...moved(edited, [withoutExtension, stemOf]),
     ...moved(renamed, [withoutExtension, stemOf]),
     ...[edited, renamed].flatMap((likeness) => moved(ifSpecific(likeness), [anywhere])),
     ...[calleeRenamed, ifSpecific(sameTarget)].flatMap((likeness) => moved(likeness, [withoutExtension, stemOf])),
   ];
+}
+
+/** A call that is still there, and fixed, vouches for no call at another site. A full list may have left it out. */
+function isNotClearedAtSite({ traits: before }: Identity, { traits: now }: Identity): boolean {
+  const site = siteOf(before);
+  if (site === undefined || now?.clearedSites === undefined || site === siteOf(now)) return true;
+  return now.clearedSites.length < MAX_CLEARED && !now.clearedSites.includes(site);
+}
+
+function sameCode(id: 'fingerprint' | 'key', likeness: Likeness): Round<Identity> {
+  return { keyOf: (item) => item.traits && likeness(item.traits)?.concat(item[id]).join('\n'), allows: isNotClearedAtSite };
 }
 
 /** The traits that must be equal. */
@@ -80,6 +110,11 @@ const edited: Likeness = ({ target, scope }) => [target, scope];
 const renamed: Likeness = ({ target, code }) => [target, code];
 const sameTarget: Likeness = ({ target }) => [target];
 const calleeRenamed: Likeness = ({ reaches, scope }) => (reaches === undefined ? undefined : [reaches, scope]);
+const addressEdited: Likeness = ({ loose, target, scope }) => [loose ?? target, scope];
+const onRoute =
+  (likeness: Likeness): Likeness =>
+  (traits) =>
+    traits.route === undefined ? undefined : likeness(traits)?.concat(traits.route);
 const ifSpecific =
   (likeness: Likeness): Likeness =>
   (traits) =>

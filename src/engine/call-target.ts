@@ -24,6 +24,9 @@ const NESTED_OPTIONS: ReadonlySet<string> = new Set(['connection', 'socket', 're
 const REQUEST = /\b(?:fetch|axios|got|ky|request|get|post|put|patch|delete|head)$/;
 /** `axios.create`, `createClient`, `connect`: their arguments are configuration, not payload. */
 const FACTORY = /(?:\.create|\.extend|Client|Pool|Connection|Transport|connect)$/;
+const SETTING_NAME = /^[A-Z][A-Z\d_]+$/;
+/** A whole segment of a path. After `//` it would be a host. */
+const API_VERSION = /(?<!\/)\/v\d+(?=[/,|)])/g;
 /** Values can be cyclic, and can share operands. */
 const MAX_STEPS = 200;
 const MAX_TEXT = 1000;
@@ -34,6 +37,11 @@ export function callTarget(file: SourceFile, call: CallEvent): CallTarget {
   const callee = describer.value(call.callee);
   const address = describer.address(call, callee);
   return { text: `${callee}(${address})`, address, generic: address.startsWith('<') && !address.includes('/') };
+}
+
+/** The text of the target, the same for `/v1/` and `/v2/`, and for `settings.STOCK_URL` and `process.env.STOCK_URL`. */
+export function looseTarget(file: SourceFile, call: CallEvent): string {
+  return new LooseDescriber(file).call(call).replace(API_VERSION, '/v');
 }
 
 export interface ClientTarget {
@@ -92,7 +100,10 @@ class Describer {
       return object?.kind === 'module' ? importName(object.specifier, name) : `${this.value(value.object)}.${name}`;
     }
     const call = value.kind === 'result' ? facts.calls[value.call] : undefined;
-    if (call === undefined) return value.kind;
+    return call === undefined ? value.kind : this.call(call);
+  }
+
+  call(call: CallEvent): string {
     const callee = this.value(call.callee);
     return `${callee}(${this.address(call, callee)})`;
   }
@@ -132,6 +143,29 @@ class Describer {
         return isAddress ? [`${member.key}=${withoutPayload(this.value(member.value))}`] : [];
       })
       .sort();
+  }
+}
+
+/** Describes every upper-case setting as if it were read from the environment. */
+class LooseDescriber extends Describer {
+  /** The `GET` of `billing.GET(…)` is no setting. */
+  #callee: ValueId | undefined;
+  readonly #values: SourceFile['facts']['values'];
+
+  constructor(file: SourceFile) {
+    super(file);
+    this.#values = file.facts.values;
+  }
+
+  override call(call: CallEvent): string {
+    this.#callee = call.callee;
+    return super.call(call);
+  }
+
+  override value(id: ValueId): string {
+    const value = id === this.#callee ? undefined : this.#values[id];
+    const name = value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
+    return typeof name === 'string' && SETTING_NAME.test(name) ? `process.env.${name}` : super.value(id);
   }
 }
 

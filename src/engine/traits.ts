@@ -1,40 +1,76 @@
 /** The traits by which a finding is recognised after its code was moved, renamed or edited. */
 import { createHash } from 'node:crypto';
 import type { Judgement, Traits } from '../../rules/shared/core/finding.ts';
-import { significantTokens } from '../baseline/index.ts';
+import { groupBy } from '../base/group-by.ts';
+import { remembering } from '../base/memoise-by-key.ts';
+import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location } from '../link/index.ts';
-import { callTarget } from './call-target.ts';
+import { callTarget, looseTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
 export type FileAt = (path: string) => SourceFile | undefined;
 export type Reported = Pick<Judgement, 'rule' | 'location' | 'related'>;
 
+interface CallSite {
+  readonly scope: string;
+  readonly route: string;
+  /** The text of its target. */
+  readonly text: string;
+}
+
+/** Describes the calls that are like a given one, and that a rule does not report. */
+type Cleared<T> = (rule: string, call: CallEvent) => readonly T[];
+
 const HASH_LENGTH = 12;
-/** Keeps the size of a report linear in the number of findings. */
-const MAX_CLEARED = 32;
+const MAX_OPENING = 200;
 
 /** Gives the traits of the findings of one file. `open` are those that no comment suppresses. */
 export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: FileAt): (finding: Reported) => Traits {
-  const clearedScopes = clearedScopesIn(file, open);
+  const siteAt = (call: CallEvent): CallSite => ({
+    scope: scopeAt(file, call.span[0]),
+    route: routeAt(file, call.span[0]),
+    text: callTarget(file, call).text,
+  });
+  const cleared = clearedCallsIn(file, open);
+  const scopesWithTarget = cleared(
+    (call) => callTarget(file, call).text,
+    ({ span }) => scopeAt(file, span[0]),
+  );
+  const sitesWithTarget = cleared((call) => looseTarget(file, call), siteAt);
+  const sitesWithText = cleared((call) => openingOf(file, call), siteAt);
   return (finding) => {
     const { start, end } = finding.location;
     const tokens = significantTokens(file.text.slice(start.offset, end.offset));
     const scope = scopeAt(file, start.offset);
     const call = callAt(file, finding.location);
-    const targets = callsOf(file, finding).map((one) => callTarget(file, one));
-    const innermost = targets.at(-1);
+    const calls = callsOf(file, finding);
+    const targets = calls.map((one) => callTarget(file, one));
+    const head = call ? [] : headOf(tokens);
+    const target = hash([...head, ...targets.map(({ text }) => text)]);
+    const loose = hash([...head, ...calls.map((one) => looseTarget(file, one))]);
+    const innermost = calls.at(-1);
     const reaches = call && awaitedBy(file, call, finding, fileAt);
-    const clearedIn = innermost ? clearedScopes(finding.rule, innermost.text).filter((other) => other !== scope) : [];
+    const clearedIn = innermost ? scopesWithTarget(finding.rule, innermost).filter((other) => other !== scope) : [];
+    const sites = innermost ? [...sitesWithTarget(finding.rule, innermost), ...sitesWithText(finding.rule, innermost)] : [];
+    // Each gets the target that it would have in this finding's loop or `catch`.
+    const around = [...head, ...targets.slice(0, -1).map(({ text }) => text)];
+    const clearedSites = [...new Set(sites.flatMap((site) => siteOf({ ...site, target: hash([...around, site.text]) }) ?? []))].slice(
+      0,
+      MAX_CLEARED,
+    );
     return {
       scope,
       code: hash(tokens),
-      target: hash([...(call ? [] : headOf(tokens)), ...targets.map(({ text }) => text)]),
+      target,
+      route: routeAt(file, start.offset),
+      ...(loose !== target && { loose }),
       ...(reaches !== undefined && { reaches }),
-      ...(innermost?.generic !== false && { generic: true }),
+      ...(targets.at(-1)?.generic !== false && { generic: true }),
       ...(clearedIn.length > 0 && { clearedIn }),
+      ...(clearedSites.length > 0 && { clearedSites }),
     };
   };
 }
@@ -65,26 +101,40 @@ function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fil
   return hash([inCallee.text, ...receiver, ...significantTokens(file.text.slice(call.calleeSpan[1], call.span[1]))]);
 }
 
-/** The scopes with a call to a target that a rule does not report. */
-function clearedScopesIn(file: SourceFile, open: readonly Reported[]): (rule: string, target: string) => readonly string[] {
+/** Makes indexes of the unreported calls of a file. Calls with equal keys are alike, and equal descriptions count once. */
+function clearedCallsIn(
+  file: SourceFile,
+  open: readonly Reported[],
+): <T>(keyOf: (call: CallEvent) => string, describe: (call: CallEvent) => T) => Cleared<T> {
   const reported = new Set(open.flatMap((finding) => callsOf(file, finding).map(({ id }) => `${finding.rule} ${id}`)));
-  const byTarget = new Map<string, Set<CallEvent>>();
-  for (const call of open.length === 0 ? [] : file.facts.calls) {
-    const { text } = callTarget(file, call);
-    byTarget.set(text, (byTarget.get(text) ?? new Set<CallEvent>()).add(call));
-  }
-  const known = new Map<string, readonly string[]>();
-  return (rule, target) => {
-    const scopes =
-      known.get(`${rule} ${target}`) ??
-      [
-        ...new Set(
-          [...(byTarget.get(target) ?? [])].filter(({ id }) => !reported.has(`${rule} ${id}`)).map(({ span }) => scopeAt(file, span[0])),
-        ),
-      ].slice(0, MAX_CLEARED);
-    known.set(`${rule} ${target}`, scopes);
-    return scopes;
+  return (keyOf, describe) => {
+    const alike = groupBy(open.length === 0 ? [] : file.facts.calls, keyOf);
+    const ofRule = remembering((rule) =>
+      remembering((key) => {
+        const described = (alike.get(key) ?? []).filter(({ id }) => !reported.has(`${rule} ${id}`)).map(describe);
+        return [...new Map(described.map((one) => [JSON.stringify(one), one])).values()].slice(0, MAX_CLEARED);
+      }),
+    );
+    return (rule, call) => ofRule(rule)(keyOf(call));
   };
+}
+
+/** `fetch(url` for `fetch(url, { signal })`, `axios` for `axios({ url })`: the part of a call that a fix leaves alone. */
+function openingOf({ text }: SourceFile, { span }: CallEvent): string {
+  const code = text.slice(span[0], Math.min(span[1], span[0] + MAX_OPENING)).replace(/\s+/g, '');
+  return code.split(/,|\([{)]|\)/, 1).join('');
+}
+
+/** Hashes `get` and `/rates` within `app.get('/rates', () => …)`, whose handler has no name. */
+function routeAt({ facts }: SourceFile, offset: number): string {
+  return hash(
+    spansAround(facts.calls, offset).flatMap(({ callee, calleeSpan, arguments: [first] }) => {
+      const name = first && calleeSpan[1] <= offset ? facts.values[first.value] : undefined;
+      if (name?.kind !== 'constant' || typeof name.value !== 'string') return [];
+      const method = facts.values[callee];
+      return method?.kind === 'member' && typeof method.property === 'string' ? [method.property, name.value] : [name.value];
+    }),
+  );
 }
 
 /** `catch` for a whole clause, `retries :` for `retries: 3`. */

@@ -6,6 +6,7 @@ import type { Review } from '../../checklist/index.ts';
 import plugin from '../../src/eslint/index.ts';
 import { commitAll, write } from '../support/git-repository.ts';
 import { checkJson, fallacies, reported } from '../support/real-cli.ts';
+import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -110,6 +111,89 @@ describe('a baseline in check and ESLint', () => {
   });
 });
 
+describe('the site of a finding', () => {
+  const RULE = '--rule=require-timeout';
+  const FIX = ', { signal: AbortSignal.timeout(5000) }';
+  const TOP = `import express from 'express'; import { settings, STOCK_URL } from './settings.js'; const app = express();`;
+  const source = (lines: string[]) => ({
+    'a.js': [TOP, ...lines].join('\n'),
+    'settings.js': 'export const { STOCK_URL, BANK_URL } = process.env; export const settings = { STOCK_URL, BANK_URL };',
+  });
+  const block = (host: string, more = '') => `{ const url = 'https://${host}.acme.dev/today'; await fetch(url${more}); }`;
+  const route = (name: string, host = name, more = '') => `app.get('/${name}', async () => ${block(host, more)});`;
+  const inOne = (...lines: string[]) => ['export async function load() {', ...lines, '}'];
+  const call = (url: string, more = '') => `await fetch(\`${url}\`${more});`;
+  const edit = (from: string, to: string): [string[], string[]] => [inOne(call(from)), inOne(call(to))];
+  const [V1, V2, ENV] = ['https://a.acme.dev/v1/today', 'https://a.acme.dev/v2/today', '${process.env.STOCK_URL}/levels'];
+  const many = Array.from({ length: 40 }, (_, index) => route(`r${index}`, `r${index}`, FIX));
+
+  async function accepted(lines: string[]) {
+    const root = scratch(source(lines));
+    commitAll(root);
+    await fallacies(root, 'baseline', RULE);
+    return root;
+  }
+
+  it.each<[string, string[], string[], number[]]>([
+    ['the next API version', ...edit(V1, V2), []],
+    ['a setting from another object', ...edit(ENV, '${settings.STOCK_URL}/levels'), []],
+    ['an imported setting', ...edit(ENV, '${STOCK_URL}/levels'), []],
+    ['another setting', ...edit(ENV, '${settings.BANK_URL}/levels'), [3]],
+    ['another host', ...edit(V1, V2.replace('//a', '//b')), [3]],
+    ['another path', ...edit(V1, V2.replace('today', 'history')), [3]],
+    ['a host like a version', ...edit('https://v1/today', 'https://v2/today'), [3]],
+    ['a host like a setting', ...edit('https://a.ACME/today', 'https://b.ACME/today'), [3]],
+    ['the next version beside the old', inOne(call(V1)), inOne(call(V2), call(V1)), [3]],
+    ['the next version beside a fix', inOne(call(V1)), inOne(call(V2), call(V1, FIX)), [3]],
+    ['a fix and a new route', [route('a')], [route('a', 'a', FIX), route('b')], [3]],
+    ['a fix and a new route to the same host', [route('a')], [route('a', 'a', FIX), route('b', 'a')], [3]],
+    ['a fix and a new method', [route('a')], [route('a', 'a', FIX), route('a').replace('get', 'put')], [3]],
+    ['one fix of many and a new route', [...many, route('a')], [route('b'), ...many, route('a', 'a', FIX)], [2]],
+    ['a fix and a new block', inOne(block('a')), inOne(block('a', FIX), block('b')), [4]],
+    ['a new route above', [route('a')], [route('b', 'a'), route('a')], [2]],
+    ['an option and a new route', [route('a')], [route('a', 'a', ', { cache: "reload" }'), route('b')], [3]],
+    ['a renamed route beside a fix', [route('a'), route('b')], [route('a', 'a', FIX), route('c', 'b')], []],
+    ['a copy at one site', inOne(block('a'), block('b')), inOne(block('a'), block('a'), block('b')), [3, 4]],
+  ])('is judged alike by every gate after %s', async (_, before, after, lines) => {
+    const root = await accepted(before);
+    const files = source(after);
+    const expected = lines.map((line) => `a.js:${line}`);
+    write(root, 'a.js', files['a.js']);
+    expect(await reported(root, RULE)).toEqual(expected);
+    expect(await reported(root, RULE, '--no-baseline', '--new-since', 'HEAD')).toEqual(expected);
+    expect(linted(root, files, plugin.configs.recommended)).toEqual(expected);
+    await fallacies(root, 'baseline', '--prune', RULE);
+    expect(await reported(root, RULE)).toEqual(expected);
+    await fallacies(root, 'baseline', RULE);
+    expect(await reported(root, RULE)).toEqual([]);
+  });
+
+  it('tells a fixed route from a new one in review --since', async () => {
+    const { stdout } = await fallacies(await accepted([route('a')]), 'review', '--format', 'json');
+    expect(await since(stdout, source([route('a', 'a', FIX), route('b')]))).toEqual([1, 1]);
+  });
+
+  it('is stored as the schemas describe', async () => {
+    const root = await accepted([route('a', 'a', FIX), route('b'), ...inOne(call(V1))]);
+    const report = await checkJson(root, RULE, '--no-baseline');
+    const review: unknown = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+    expect(report.findings.flatMap(({ traits }) => Object.keys(traits ?? {}))).toEqual(
+      expect.arrayContaining(['route', 'loose', 'clearedSites']),
+    );
+    expect([violations('findings', report), violations('review', review), violations('baseline', JSON.parse(stored(root)))].flat()).toEqual(
+      [],
+    );
+    expect(stored(root)).not.toContain('cleared');
+  });
+
+  it('plays no part for an entry without a route', async () => {
+    const root = await accepted([route('a'), ...inOne(call(V1))]);
+    write(root, FILE, stored(root).replace(/,\s*"(?:route|loose)": "\w+"/g, ''));
+    write(root, 'a.js', source([route('a', 'a', FIX), route('b'), ...inOne(call(V2))])['a.js']);
+    expect(await reported(root, RULE)).toEqual(['a.js:5']);
+  });
+});
+
 describe('the entry of a moved file', () => {
   it('survives runs that do not see the file, is updated by one that does, and goes with the file', async () => {
     const root = repository({ 'pay.ts': PAY, 'other.js': 'export {};' });
@@ -133,7 +217,7 @@ describe('an entry without traits', () => {
     await fallacies(root, 'baseline', '--prune');
     expect(stored(root)).toBe(frozen('baseline.json'));
     await fallacies(root, 'baseline');
-    expect(stored(root)).toBe(frozen('baseline-traits.json'));
+    expect(JSON.parse(stored(root))).toMatchObject(JSON.parse(frozen('baseline-traits.json')) as object);
   });
 });
 

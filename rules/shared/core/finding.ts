@@ -138,6 +138,12 @@ export interface Traits {
   readonly generic?: boolean;
   /** Other scopes of the file that call the same target without a finding. */
   readonly clearedIn?: readonly string[];
+  /** The routes or events whose handlers are written around the code. */
+  readonly route?: string;
+  /** The target without API versions and the objects that hold its settings, if that differs. */
+  readonly loose?: string;
+  /** The scope, route and target of similar calls in the file that have no finding. A list of 32 may be incomplete. */
+  readonly clearedSites?: readonly string[];
 }
 
 export type HotspotSource =

@@ -34,7 +34,8 @@ export async function runBaseline(given: readonly string[], options: BaselineOpt
   const updated = updatedEntries(analysis.findings, matches, options);
   const missing = analysis.findings.filter((finding) => !finding.suppression && !matches.has(finding)).map(toEntry);
   const added = options.prune ? [] : missing;
-  const entries = [...baseline.entries.filter((entry) => !stale.has(entry)).map((entry) => updated.get(entry) ?? entry), ...added];
+  const kept = baseline.entries.filter((entry) => !stale.has(entry) && !updated.has(entry));
+  const entries = [...kept, ...updated.values(), ...added];
 
   const file = path.join(selection.root, BASELINE_FILE);
   if (existing === undefined || added.length + stale.size + updated.size > 0) writeBaseline(file, formatBaseline(entries));
@@ -47,11 +48,14 @@ export async function runBaseline(given: readonly string[], options: BaselineOpt
 /** The replacements for entries whose code was moved or edited. Pruning gives no traits to an entry without them. */
 function updatedEntries(findings: readonly Finding[], matches: Matches, { prune }: BaselineOptions): Map<BaselineEntry, BaselineEntry> {
   const updated = new Map<BaselineEntry, BaselineEntry>();
+  const inUse = new Set(findings.map(({ fingerprint }) => fingerprint));
   for (const finding of findings) {
     const entry = matches.get(finding);
     if (entry === undefined || (prune && entry.traits === undefined)) continue;
     const current = toEntry(finding);
-    if (current.key !== entry.key || !isDeepStrictEqual(current.traits, { ...entry.traits })) updated.set(entry, current);
+    // Equal calls are numbered by order, and two entries with one fingerprint would be read as one.
+    const isRenumbered = current.fingerprint !== entry.fingerprint && inUse.has(entry.fingerprint);
+    if (isRenumbered || current.key !== entry.key || !isDeepStrictEqual(current.traits, { ...entry.traits })) updated.set(entry, current);
   }
   return updated;
 }
