@@ -14,12 +14,12 @@ export function isDismissal(entry: TriageEntry): boolean {
   return entry.dismissed !== undefined && entry.proposed !== true && !isStale(entry);
 }
 
-/** A dismissal of a risk that cites places covers only those, so a place that is added later is still reported. */
+/** A dismissal of a risk that cites places covers only those, so a place that is added later is still reported. A lost one covers nothing. */
 export function coversPlace(entry: CitingEntry, place: Place): boolean {
   const cited = citationsOf(entry);
   // A fault of the repository as a whole has no line to cite.
   if (cited.length === 0 || place.path === '.') return true;
-  return cited.some(({ path, line, endLine = line }) => path === place.path && line <= place.line && place.line <= endLine);
+  return cited.some(({ path, line, endLine = line, lost }) => !lost && path === place.path && line <= place.line && place.line <= endLine);
 }
 
 /** Accepts failing evidence if its risk is dismissed there, or the `finding` that reports it is. */

@@ -6,11 +6,12 @@ import { hash } from 'node:crypto';
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { AnswersFile, CitedLines, ListedRisk, NewlyClosedRisk } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
+import type { ReviewRun } from '../scope/reviewed.ts';
 import { isLost, withCurrentPlaces } from './cited-code.ts';
 import { definedFields } from './defined-fields.ts';
 import { reviewerRisks, type RecordedRisks, type UnrankedRisk } from './reviewer-risks.ts';
 
-export interface RiskListing {
+export interface RiskListing extends Pick<ReviewRun, 'citedStakes'> {
   readonly date: string;
   readonly hotspots: readonly Hotspot[];
   /** The lines of a place that can be shown. Undefined if its file is gone. */
@@ -61,8 +62,8 @@ export function newlyClosedRisks(earlier: readonly ListedRisk[], file: AnswersFi
     });
 }
 
-function allRisks(file: AnswersFile, { date, hotspots }: RiskListing): RecordedRisks {
-  return reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] });
+function allRisks(file: AnswersFile, { date, hotspots, citedStakes }: RiskListing): RecordedRisks {
+  return reviewerRisks(file, { date, hotspots, isPartial: false, includesPath: () => true, servicesOf: () => [] }, citedStakes);
 }
 
 function rankOf({ severity, proposed }: ListedRisk): number {

@@ -1,5 +1,6 @@
 /** The risks that people recorded: entries of `risks`, and answers of no. */
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
+import { compareStakes } from '../../rules/shared/harm/ranking.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { SEVERITY_OF_HOTSPOT } from '../../src/base/urgency.ts';
 import { guidelines } from '../guidelines/index.ts';
@@ -19,7 +20,7 @@ import type {
   RiskEntry,
 } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
-import type { Reviewed } from '../scope/reviewed.ts';
+import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { findService } from '../scope/scope.ts';
 import { isExpired } from './answer-validity.ts';
 import { assignmentOf } from './assignment.ts';
@@ -51,7 +52,7 @@ export interface RecordedRisks {
 }
 
 /** Those that concern the reviewed code. */
-export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedRisks {
+export function reviewerRisks(file: AnswersFile, reviewed: RiskScope, citedStakes?: ReviewRun['citedStakes']): RecordedRisks {
   const { risks = [], items, hotspots = [] } = file;
   const coverOf = coverFinder(risks, reviewed.date);
   const isRisk = (given: Answer): boolean => given.answer === 'no' && !isExpired(given, reviewed.date);
@@ -62,7 +63,9 @@ export function reviewerRisks(file: AnswersFile, reviewed: RiskScope): RecordedR
     .map((entry) => fromEntry(entry, numbers.get(entry.id), file, reviewed));
   const open = [
     ...entries.filter((risk) => !('outcome' in risk)),
-    ...hotspots.filter((given) => isRisk(given) && !coverOf(given)).flatMap((given) => fromHotspotAnswer(given, reviewed) ?? []),
+    ...hotspots
+      .filter((given) => isRisk(given) && !coverOf(given))
+      .flatMap((given) => fromHotspotAnswer(given, reviewed, citedStakes) ?? []),
     ...items.filter(isRisk).flatMap((given) => fromItemAnswer(given, reviewed) ?? []),
   ];
   return { open, closed: entries.filter((risk) => 'outcome' in risk) };
@@ -158,27 +161,30 @@ function fromItemAnswer(given: ItemAnswer, reviewed: RiskScope): UnrankedRisk | 
   return riskOf(given, reviewed, { id: item.id, origin: 'item', ...wordingOf(given, item.question), ...DEFAULT_HARM, items: [item.id] });
 }
 
-function fromHotspotAnswer(given: HotspotAnswer, reviewed: RiskScope): UnrankedRisk | undefined {
+function fromHotspotAnswer(given: HotspotAnswer, reviewed: RiskScope, citedStakes: ReviewRun['citedStakes']): UnrankedRisk | undefined {
   const identity = { id: shortId(given.fingerprint), origin: 'hotspot' } as const;
   const listed = fingerprintsOf(given);
   const hotspots = reviewed.hotspots.filter(({ fingerprint }) => listed.includes(fingerprint)).sort(compareHotspots);
   const [worst] = hotspots;
+  // In a review of one part, a missing member of an unchanged group belongs to another part.
+  const areOthersElsewhere = reviewed.isPartial && worst !== undefined && !isStale(given);
+  const gone = areOthersElsewhere ? [] : listed.filter((id) => !hotspots.some(({ fingerprint }) => fingerprint === id));
+  const [harm = DEFAULT_HARM] = [
+    ...hotspots.map(({ stakes = DEFAULT_HARM.stakes }) => stakes),
+    ...gone.flatMap((id) => citedStakes?.(given, id) ?? []),
+  ]
+    .map((stakes) => ({ severity: SEVERITY_OF_HOTSPOT[stakes], stakes }))
+    .sort(compareStakes);
   if (worst === undefined) {
     // An edit of the call changes its fingerprint, whether or not it cures the fault.
     // A hotspot can also vanish while the cited code is unchanged, as after an upgrade. Only a reviewer closes either.
     const remains = isInScope(given, reviewed) && (isStale(given) || citesReviewedCode(given, reviewed));
     const what = given.why ?? `Place ${identity.id} was answered no.`;
-    return remains ? riskOf(given, reviewed, { ...identity, what, ...DEFAULT_HARM, items: [] }) : undefined;
+    return remains ? riskOf(given, reviewed, { ...identity, what, ...harm, items: [] }) : undefined;
   }
-  const { question, stakes = DEFAULT_HARM.stakes } = worst;
   const items = [...new Set(hotspots.flatMap((hotspot) => hotspot.items))];
   const places = hotspots.map(({ location }) => placeOf(location));
-  return riskOf(
-    given,
-    reviewed,
-    { ...identity, ...wordingOf(given, question), severity: SEVERITY_OF_HOTSPOT[stakes], stakes, items },
-    places,
-  );
+  return riskOf(given, reviewed, { ...identity, ...wordingOf(given, worst.question), ...harm, items }, places);
 }
 
 /** With a digest. In a file that services share, the cited line may belong to another service. */

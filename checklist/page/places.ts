@@ -108,7 +108,7 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
       const worker = workerAt.get(lineKey(at));
       const text = hotspotText(hotspot, worker);
       const lines = joinLines(
-        worker ? workerLines(worker) : [labelled(at, HOTSPOT_LABELS[kind])],
+        worker ? workerLines(worker) : [labelled(at, hotspot.findingKind === undefined ? HOTSPOT_LABELS[kind] : 'part of a finding')],
         repeats && [labelled(repeats.location, 'may run again')],
       );
       return {

@@ -33,6 +33,7 @@ export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], re
       return entry.proposed ? { ...entry, status: 'orphaned', problem } : { ...entry, target, ...outcomeOf(entry), problem };
     }
     if (entry.service === undefined ? reviewed.isPartial : reviewed.hasPaths) return { ...entry, status: 'out-of-scope' };
+    if (ofRisk.length > 0 && whyStale(entry) !== undefined) return { ...entry, ...outcomeOf(entry) };
     const title = ofRisk.length === 0 ? finishedTitle(entry, reviewed) : undefined;
     const off = title && ruleTurnedOff(entry, reviewed);
     if (off) return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} may not be fixed: ${off}.` };
@@ -48,7 +49,8 @@ function finishedTitle(entry: TriageEntry, { findings }: Reviewed): string | und
   const kind = Object.entries(riskKinds).find(([id]) => id === entry.id)?.[1];
   if (kind) return kind.title;
   const [cited] = citationsOf(entry);
-  if (cited === undefined || findings.some(({ location }) => coversPlace(entry, placeOf(location)))) return undefined;
+  const withLostLines = { id: entry.id, places: citationsOf(entry) };
+  if (cited === undefined || findings.some(({ location }) => coversPlace(withLostLines, placeOf(location)))) return undefined;
   return `Finding ${printedId(entry.id)} in ${cited.path}`;
 }
 
@@ -63,9 +65,9 @@ function ruleTurnedOff(entry: TriageEntry, { rulesAt }: Reviewed): string | unde
   return undefined;
 }
 
-/** An owner takes the whole risk. The lines of a stale dismissal or cover are out of date, so they select nothing. */
+/** An owner takes the whole risk. A dismissal or cover keeps its places, even when it is stale. */
 function selectsPlaces(entry: TriageEntry): boolean {
-  return (entry.dismissed ?? entry.risk) !== undefined && whyStale(entry) === undefined;
+  return (entry.dismissed ?? entry.risk) !== undefined;
 }
 
 function findingTarget({ id }: TriageEntry, { findings }: Reviewed): TriageTarget | undefined {
@@ -109,7 +111,7 @@ export function withTriage(risk: SystemRisk, triage: readonly TriageEntry[]): Sy
   return { ...risk, ...(entry && assignmentOf(entry)), ...(proposedDismissal !== undefined && { proposedDismissal }) };
 }
 
-/** The entries about a kind of risk. Only a dismissal or cover that is up to date keeps its places; the others concern all. */
+/** The entries about a kind of risk. Only a dismissal or cover keeps its places; the others concern all. */
 export function entriesNaming(id: string, file: AnswersFile): readonly Pick<TriageEntry, 'id' | 'places'>[] {
   const { triage = [], decisions = [], actions = [], risks = [] } = file;
   const named = [...[...decisions, ...actions].flatMap((entry) => entry.risks), ...risks.map(({ duplicateOf }) => duplicateOf)];

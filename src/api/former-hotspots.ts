@@ -1,40 +1,51 @@
 /** Lists an answered hotspot again where a rule now has a finding, so that the answer stays in sight and can be changed. */
-import { fingerprintsOf, isLost, type CitedLines, type HotspotAnswer } from '../../checklist/index.ts';
+import {
+  dismissesFinding,
+  fingerprintsOf,
+  isDismissal,
+  isLost,
+  type AnswersFile,
+  type Citation,
+  type CitedLines,
+  type HotspotAnswer,
+} from '../../checklist/index.ts';
 import type { Finding, Hotspot } from '../../rules/shared/core/finding.ts';
 import { whatOf } from '../../rules/shared/advice/message-parts.ts';
 import { citedMember, citesSubjectOf, isSupporting, type Citations } from '../citations/index.ts';
 import type { Location } from '../link/index.ts';
+import { asksTheSame, kindOfFinding, REPLACED_QUESTIONS, replaces, type ReplacedQuestion } from './replaced-questions.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 
 interface FormerHotspot {
   readonly hotspot: Hotspot;
   readonly findings: readonly string[];
+  /** The stored citation of an answer that was given to another question than today's. */
+  readonly reopens?: Citation;
 }
 
-/** The hotspots of earlier releases that can be findings today. */
-const DECIDED: readonly Pick<Hotspot, 'rule' | 'source' | 'items'>[] = [
-  { rule: 'require-idempotency-key', source: 'consumer-write', items: ['3.4'] },
-  { rule: 'require-idempotency-key', source: 'retried-write', items: ['3.4'] },
-  { rule: 'require-idempotency-key', source: 'keyless-payment', items: ['3.4'] },
-  { rule: 'require-fencing', source: 'status-claim', items: ['7.2'] },
-  { rule: 'no-wall-clock-ordering', source: 'clock-order', items: ['4.1'] },
-];
-/** The findings on a delivery. One on a retry stood beside a consumer's hotspot, so that hotspot's answer was never about it. */
-const OF_DELIVERY: ReadonlySet<string | undefined> = new Set(['webhook', 'webhookD1', 'movesValue', 'overlap', 'unattended']);
+interface Question {
+  readonly kind: ReplacedQuestion['kind'] & Pick<Hotspot, 'findingKind'>;
+  readonly findings: readonly [Finding, ...Finding[]];
+  /** The finding that the stored answer was not about. */
+  readonly unasked?: Finding;
+}
+
+const OTHER_QUESTION = 'a new kind of finding asks another question here';
 const ASKS = 'Is it safe all the same?';
 
-/** `answers` are resolved. One that is among the `negligible` hotspots keeps its facts from there. */
+/** The answers are resolved. One that is among the `negligible` hotspots keeps its facts from there. */
 export function formerHotspots(
-  answers: readonly HotspotAnswer[],
+  { hotspots: answers = [], risks = [], triage = [] }: AnswersFile,
   negligible: readonly Hotspot[],
   { analysis, system, hotspots }: ReviewEvidence,
   citations: Citations,
 ): readonly FormerHotspot[] {
   const present = new Set(hotspots.map(({ fingerprint }) => fingerprint));
-  const candidates = analysis.findings.filter((finding) => DECIDED.some((kind) => replaces(finding, kind)));
+  const candidates = analysis.findings.filter((finding) => REPLACED_QUESTIONS.some((replaced) => replaces(finding, replaced)));
   const entries = (system?.services ?? []).flatMap((service) => service.entries);
 
-  function formerOf(fingerprint: string, { places = [], citations: resolved = [] }: HotspotAnswer): FormerHotspot | undefined {
+  function formerOf(fingerprint: string, given: HotspotAnswer): FormerHotspot | undefined {
+    const { places = [], citations: resolved = [] } = given;
     const cited = places.flatMap((stored, index) => {
       const today = resolved[index];
       return today && !isLost(today) && citedMember(stored, [fingerprint]) ? { stored, today } : [];
@@ -52,10 +63,14 @@ export function formerHotspots(
           line.path === finding.location.path && line.line !== own.today.line && citations.citeSupport([line], finding).length === 0,
       );
     const near = candidates.filter(isOwn);
-    const kind = DECIDED.find((one) => near.some((finding) => replaces(finding, one)) && citesSubjectOf(own.stored, one));
-    const findings = near.filter((finding) => kind !== undefined && replaces(finding, kind));
+    const [question] = REPLACED_QUESTIONS.flatMap((replaced) => questionToday(own.stored, near, replaced) ?? []);
+    if (question === undefined) return undefined;
+    const { kind, findings, unasked } = question;
     const [first] = findings;
-    if (kind === undefined || first === undefined) return undefined;
+    const hasClosedRisk = risks.some(({ id, outcome, outcomeProposed }) => id === given.risk && outcome !== undefined && !outcomeProposed);
+    const unanswered = given.answer === 'no' && !hasClosedRisk ? undefined : unasked;
+    const isReopened = unanswered !== undefined && !triage.some((one) => isDismissal(one) && dismissesFinding(one, unanswered));
+    const answered = findings.filter((finding) => unanswered === undefined || kindOfFinding(finding) !== kind.findingKind);
     const { location } = [first, ...first.related].find((one) => isAt(one.location, own.today)) ?? entry ?? first;
     const { stakes, severity } = first;
     const kept = negligible.find((one) => one.fingerprint === fingerprint);
@@ -67,20 +82,44 @@ export function formerHotspots(
         location,
         ...(stakes && { stakes }),
         ...kept,
+        rule: kind.rule,
         observation,
         asks: ASKS,
         question: `${observation} ${ASKS}`,
       },
-      findings: findings.map((finding) => finding.fingerprint),
+      findings: answered.map((finding) => finding.fingerprint),
+      ...(isReopened && { reopens: own.stored }),
     };
   }
 
   return answers.flatMap((answer) => fingerprintsOf(answer).flatMap((id) => (present.has(id) ? [] : (formerOf(id, answer) ?? []))));
 }
 
-function replaces({ rule, messageId }: Finding, kind: Pick<Hotspot, 'rule' | 'source'>): boolean {
-  if (messageId === 'markedFirst') return kind.source === 'consumer-write';
-  return rule === kind.rule && (kind.source !== 'consumer-write' || OF_DELIVERY.has(messageId));
+/** A new kind of finding changes the hotspot's kind. A digest records that kind, so it tells which question was answered. */
+function questionToday(stored: Citation, near: readonly Finding[], replaced: ReplacedQuestion): Question | undefined {
+  const same = near.filter((finding) => asksTheSame(finding, replaced));
+  const ofNewKinds = near.filter((finding) => replaces(finding, replaced) && !same.includes(finding));
+  const about = (first: Finding): Question => ({
+    kind: { ...replaced.kind, rule: first.rule, findingKind: kindOfFinding(first) },
+    findings: [first, ...ofNewKinds.filter((other) => other !== first && kindOfFinding(other) === kindOfFinding(first)), ...same],
+  });
+  const [first, ...others] = [...ofNewKinds, ...same];
+  if (first === undefined) return undefined;
+  if (!citesSubjectOf(stored, replaced.kind)) return ofNewKinds.map(about).find(({ kind }) => citesSubjectOf(stored, kind));
+  return ofNewKinds.length > 0 ? { ...about(first), unasked: first } : { kind: replaced.kind, findings: [first, ...others] };
+}
+
+/** An answer to another question is stale, like one whose code has changed: it is shown, and counts once it is given again. */
+export function withReopened(answers: readonly HotspotAnswer[], former: readonly FormerHotspot[]): readonly HotspotAnswer[] {
+  const reopened = new Set<Citation | undefined>(former.flatMap(({ reopens }) => reopens ?? []));
+  return answers.map((given) => ({
+    ...given,
+    ...(given.citations && {
+      citations: given.citations.map((cited, index) =>
+        reopened.has(given.places?.[index]) ? { ...cited, status: 'stale', problem: OTHER_QUESTION } : cited,
+      ),
+    }),
+  }));
 }
 
 function isAt({ path, start }: Location, cited: CitedLines): boolean {

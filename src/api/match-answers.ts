@@ -4,7 +4,7 @@ import { resultOf } from '../base/recording.ts';
 import { resolveAnswers, subjectOfPlace } from '../citations/index.ts';
 import type { FileSystem } from '../discover/index.ts';
 import { openCitations } from './citations.ts';
-import { formerHotspots } from './former-hotspots.ts';
+import { formerHotspots, withReopened } from './former-hotspots.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
 
 interface MatchedAnswers extends Pick<ReviewRun, 'followPlaces' | 'findingsOf'> {
@@ -28,13 +28,13 @@ export function matchAnswers(
   const [citations, known] = [openCitations(root, fileSystem), [...asked, ...negligible]];
   const answers = resolveAnswers(written, citations, { hotspots: known, findings: analysis.findings });
   const answered = new Set(answeredIds(answers));
-  const former = formerHotspots(answers.hotspots ?? [], negligible, evidence, citations);
+  const former = formerHotspots(answers, negligible, evidence, citations);
   const findingsOf = new Map(former.map(({ hotspot, findings }) => [hotspot.fingerprint, findings]));
   const ofPlaces = { items: [], hotspots: written.hotspots ?? [] };
   const followPlaces: ReviewRun['followPlaces'] = (places) =>
-    resolveAnswers(ofPlaces, citations, { hotspots: [...known, ...places.map(subjectOfPlace)] }).hotspots;
+    withReopened(resolveAnswers(ofPlaces, citations, { hotspots: [...known, ...places.map(subjectOfPlace)] }).hotspots ?? [], former);
   return {
-    answers,
+    answers: { ...answers, ...(answers.hotspots && { hotspots: withReopened(answers.hotspots, former) }) },
     hotspots: [
       ...asked,
       ...negligible.filter(({ fingerprint }) => answered.has(fingerprint) && !findingsOf.has(fingerprint)),

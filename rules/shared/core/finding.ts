@@ -175,6 +175,8 @@ export interface Hotspot {
   readonly asks?: string;
   /** The rules that `question` asks about, unless that is only `rule`. */
   readonly askedRules?: readonly string[];
+  /** In a review: the new kind of finding that an answered hotspot now asks about, as `rule/messageId`. */
+  readonly findingKind?: string;
   /** The checklist items that it keeps open. */
   readonly items: readonly string[];
   /** What is at stake if the answer is no. */

@@ -75,6 +75,7 @@ async function select(
   const isAskedFor = (path: string): boolean => isSelected(host, host.realPath(path), paths);
   const open = listRisks(current, {
     ...all,
+    citedStakes: head && (await import('../../api/cited-stakes.ts')).citedStakes,
     ...(isShown && { existing: (place) => existingLines(host, place) }),
     includesPath: (path) => isAskedFor(path) && isCodeInChange(path),
     includesEntry: isInChange,

@@ -1,0 +1,173 @@
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { seenTokens } from '../../src/api/seen-tokens.ts';
+import { edit } from '../compatibility/stored-release.ts';
+import { RELEASE, SIGNED } from '../support/answer-project.ts';
+import { write } from '../support/git-repository.ts';
+import { LEAVE, placesOf, placesProject, reviewOf } from '../support/places-project.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const APP = `import express from 'express';
+import Stripe from 'stripe';
+import { PrismaClient } from '@prisma/client';
+export const db = new PrismaClient();
+export const stripe = new Stripe(process.env.KEY, { timeout: 9000 });
+export const app = express();
+`;
+const HOOK = `import { app, stripe, db } from './app.js';
+app.post('/webhooks/stripe', async (req, res) => {
+  const event = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], process.env.SECRET);
+  try {
+    await db.processedEvent.create({ data: { id: event.id } });
+  } catch (error) {
+    if (error.code === 'P2002') return res.sendStatus(200);
+    throw error;
+  }
+  await db.wallet.update({ where: { id: event.data.object.customer }, data: { balance: { increment: event.data.object.amount } } });
+  res.sendStatus(200);
+});
+`;
+/** Written by 0.12.0, which asked whether the write is safe to run twice. */
+const OLD_FINE = `version: 1
+hotspots:
+  5d2e3103b82798951771ff0ddb2ef439:
+    answer: yes
+    why: The event id is unique, so a second delivery is dropped
+    by: team
+    expires: 2099-01-01
+    on: 2027-01-02 # 5d2e3103
+    places:
+      - at: src/hook.js:10
+        digest: 2:f99bf85e4300edce.4c3a59.1dfe.f26d.6dcb9b.d6e9ea.c486c5dc59ab.112a95cd..251.1.1.0.160.0.230.0.4f53.7fa6dc23.eb1075.46aafa.6b52d2.b1c06d.3812a4bd989af785.40.1.1.
+    # end of 5d2e3103
+`;
+const ID = '5d2e3103b82798951771ff0ddb2ef439';
+
+const shop = (files: Record<string, string>) =>
+  scratch({
+    '.git/': '',
+    'package.json': JSON.stringify({
+      name: 'shop',
+      type: 'module',
+      scripts: { start: 'node src/main.js' },
+      dependencies: { express: '^5.0.0', stripe: '^23.0.0', '@prisma/client': '^6.0.0' },
+    }),
+    'design-review.yml': SIGNED,
+    'src/app.js': APP,
+    ...files,
+  });
+const route = (kind: string) =>
+  `app.post('/${kind}', async (req, res) => {\n  await stripe.transfers.create(req.body.${kind});\n  res.json('${kind}');\n});\n`;
+const payments = (...kinds: string[]) => shop({ 'src/main.js': `import { app, stripe } from './app.js';\n${kinds.map(route).join('')}` });
+
+async function answer(root: string, ...flags: string[]) {
+  const { code, stderr } = await fallacies(root, 'answer', ...flags, '--by', 'Bo');
+  expect(code, stderr).toBe(0);
+}
+
+describe('an answer to a hotspot that a new kind of finding replaces', () => {
+  const upgraded = (record = OLD_FINE) => shop({ 'src/hook.js': HOOK, 'src/main.js': "import './hook.js';", 'design-review.yml': record });
+  const covered = (outcome = '') =>
+    upgraded(
+      `${OLD_FINE.replace('answer: yes', 'answer: no\n    risk: twice')}risks: [{ id: twice, title: Twice, severity: high${outcome} }]\n`,
+    );
+  async function stateOf(root: string) {
+    const review = await reviewOf(root);
+    expect(violations('review', review)).toEqual([]);
+    return {
+      ...placesOf(review).find(({ id }) => id === ID),
+      status: review.hotspotAnswers[0].status,
+      isProblem: review.openWork.some(({ id }) => id === 'marked-before-work'),
+    };
+  }
+  const SETTLED = { state: 'settled', status: 'applied', isProblem: false };
+
+  it.each(['yes', 'n/a', 'accepted'])('is shown and asked again: %s', async (given) => {
+    const state = await stateOf(upgraded(OLD_FINE.replace('yes', given)));
+    expect(state).toMatchObject({ state: 'open', status: 'expired', isProblem: true });
+    expect(state.note).toMatch(/^Reopened: a new kind.*second delivery is dropped/);
+  });
+
+  it.each([
+    [ID, '--rechecked'],
+    [ID, '--answer', 'yes', '--why', 'Replayed'],
+    ['src/hook.js:10', '--dismiss', 'Replayed'],
+    ['marked-before-work', '--dismiss', 'Replayed'],
+  ])('is settled by %s %s', async (...flags) => {
+    const root = upgraded();
+    await answer(root, ...flags);
+    expect(await stateOf(root)).toMatchObject(SETTLED);
+  });
+
+  it('is settled by a page that saves the same words', async () => {
+    const root = upgraded();
+    const review = await reviewOf(root);
+    const entries = [{ id: ID, seen: seenTokens(review, root)(ID), dismiss: review.hotspotAnswers[0].why }];
+    write(root, 'saved.json', JSON.stringify({ page: { repository: review.repository.name }, entries }));
+    await answer(root, '--import', 'saved.json');
+    expect(await stateOf(root)).toMatchObject(SETTLED);
+  });
+
+  it('passes on a cover, unless its risk was rejected', async () => {
+    expect(await stateOf(covered())).toMatchObject({ state: 'risk', isProblem: false });
+    expect(await stateOf(covered(', outcome: rejected, why: Unique'))).toMatchObject({ state: 'open', isProblem: true });
+  });
+});
+
+describe.each([
+  ['--dismiss', 'The gateway drops repeats'],
+  ['--covered-by', 'twice'],
+])('a stale entry of %s', (...flags) => {
+  it.each([
+    ['keeps its place', "json('seller')", 'json({ paid: true })', [3]],
+    ['does not pass to the code that takes its line', route('seller'), '', []],
+  ])('%s', async (_, from, to, lines) => {
+    const root = payments('seller', 'driver', 'author');
+    write(root, 'design-review.yml', `${SIGNED}risks: [{ id: twice, title: Twice, severity: high }]\n`);
+    await answer(root, 'double-payment', ...flags, '--place', 'src/main.js:3');
+    edit(root, 'src/main.js', from, to);
+    const problem = (await reviewOf(root)).pageProblems.find(({ id }) => id === 'double-payment');
+    expect(problem?.places.map(({ at }) => at.line) ?? []).toEqual(lines);
+  });
+});
+
+describe('a bare no', () => {
+  const NO = ['--answer', 'no', '--why', 'It happens twice'];
+
+  it.each([
+    ['req.body.seller', "{ ...req.body.seller, currency: 'eur' }"],
+    [route('seller'), ''],
+  ])('keeps the harm of a payment after edit %#', async (from, to) => {
+    const root = payments('seller');
+    await answer(root, 'src/main.js:3', ...NO);
+    edit(root, 'src/main.js', from, to);
+    expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high', stakes: 'money' }]);
+    expect((await checkJson(root, '--show', 'risks')).reviewerRisks).toMatchObject([{ severity: 'high' }]);
+  });
+
+  it('keeps the harm of the worst member of a group, when that is gone', async () => {
+    const root = payments('seller');
+    write(root, 'src/lock.js', RELEASE);
+    await answer(root, 'src/main.js:3', 'src/lock.js:2', ...NO);
+    rmSync(path.join(root, 'src/main.js'));
+    expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity: 'high', stakes: 'money' }]);
+  });
+
+  it.each([
+    ['src/leave.js:8', 'high'],
+    ['src/all.js:1', 'medium'],
+    ['src/join.js:6', 'medium'],
+  ])('at %s stays %s when its code is gone', async (line, severity) => {
+    const root = placesProject({
+      'src/leave.js': LEAVE,
+      'src/all.js': 'export const all = (urls) => Promise.all(urls.map((url) => fetch(url, { signal: AbortSignal.timeout(900) })));',
+    });
+    await answer(root, line, ...NO);
+    expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity }]);
+    rmSync(path.join(root, line.split(':')[0]));
+    expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ severity }]);
+  });
+});
