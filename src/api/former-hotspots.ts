@@ -82,7 +82,6 @@ export function formerHotspots(
         location,
         ...(stakes && { stakes }),
         ...kept,
-        rule: kind.rule,
         observation,
         asks: ASKS,
         question: `${observation} ${ASKS}`,
@@ -100,7 +99,7 @@ function questionToday(stored: Citation, near: readonly Finding[], replaced: Rep
   const same = near.filter((finding) => asksTheSame(finding, replaced));
   const ofNewKinds = near.filter((finding) => replaces(finding, replaced) && !same.includes(finding));
   const about = (first: Finding): Question => ({
-    kind: { ...replaced.kind, rule: first.rule, findingKind: kindOfFinding(first) },
+    kind: { ...replaced.kind, findingKind: kindOfFinding(first) },
     findings: [first, ...ofNewKinds.filter((other) => other !== first && kindOfFinding(other) === kindOfFinding(first)), ...same],
   });
   const [first, ...others] = [...ofNewKinds, ...same];

@@ -5,7 +5,7 @@ import { hash, parseDigest, type Digest } from './digest.ts';
 import type { Outline, TokenRange } from './outline/outline.ts';
 
 /** A hotspot or a finding. */
-export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source'>>;
+export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source' | 'findingKind'>>;
 
 const SUBJECT_HASH = 6;
 const MAX_SUBJECT_TOKENS = 5000;
@@ -27,12 +27,15 @@ export function subjectKeyOf(outline: Outline, code: TokenRange, subject: Subjec
   return keyOf(subject, own && [own.start - code.start, own.end - code.start]);
 }
 
-function keyOf({ rule, source }: Pick<Subject, 'rule' | 'source'>, range: readonly [number, number] | undefined): string {
-  return hash([rule, source ?? '', range], SUBJECT_HASH);
+function keyOf(
+  { rule, source, findingKind }: Pick<Subject, 'rule' | 'source' | 'findingKind'>,
+  range: readonly [number, number] | undefined,
+): string {
+  return hash([findingKind ?? rule, source ?? '', range], SUBJECT_HASH);
 }
 
 /** Whether the place was cited for a subject of this rule and source. The key also hashes the subject's length, so each is tried. */
-export function citesSubjectOf({ digest = '' }: Citation, kind: Pick<Subject, 'rule' | 'source'>): boolean {
+export function citesSubjectOf({ digest = '' }: Citation, kind: Pick<Subject, 'rule' | 'source' | 'findingKind'>): boolean {
   const parsed = parseDigest(digest);
   if (parsed === undefined) return false;
   const start = parsed.first.token;

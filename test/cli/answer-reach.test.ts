@@ -1,8 +1,9 @@
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { REPLACED_QUESTIONS } from '../../src/api/replaced-questions.ts';
 import { seenTokens } from '../../src/api/seen-tokens.ts';
-import { edit } from '../compatibility/stored-release.ts';
+import { edit, storedRelease } from '../compatibility/stored-release.ts';
 import { RELEASE, SIGNED } from '../support/answer-project.ts';
 import { write } from '../support/git-repository.ts';
 import { LEAVE, placesOf, placesProject, reviewOf } from '../support/places-project.ts';
@@ -109,6 +110,25 @@ describe('an answer to a hotspot that a new kind of finding replaces', () => {
     write(root, 'saved.json', JSON.stringify({ page: { repository: review.repository.name }, entries }));
     await answer(root, '--import', 'saved.json');
     expect(await stateOf(root)).toMatchObject(SETTLED);
+  });
+
+  it('is asked again for an unlisted message id of the same rule', async () => {
+    const listed = vi
+      .spyOn(
+        REPLACED_QUESTIONS.find(({ kind }) => kind.source === 'clock-order'),
+        'same',
+        'get',
+      )
+      .mockReturnValue([]);
+    onTestFinished(() => {
+      listed.mockRestore();
+    });
+    const { copyOfService, review } = storedRelease('0.10.0', 'market');
+    const root = copyOfService();
+    const state = async () => placesOf(await review(root)).find(({ id }) => id.startsWith('75bd27d8')).state;
+    expect(await state()).toBe('open');
+    await answer(root, '75bd27d8', '--rechecked');
+    expect(await state()).toBe('settled');
   });
 
   it('passes on a cover, unless its risk was rejected', async () => {
