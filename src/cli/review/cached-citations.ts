@@ -62,6 +62,6 @@ export class CachedCitations extends Citations {
 }
 
 /** A finding or hotspot has further fields, which change with its answer. */
-function keyOf({ rule, location, fingerprint, source }: Subject): Record<keyof Subject, unknown> {
-  return { rule, location, fingerprint, source };
+function keyOf({ rule, location, fingerprint, source, findingKind }: Subject): Record<keyof Subject, unknown> {
+  return { rule, location, fingerprint, source, findingKind };
 }
