@@ -1,50 +1,88 @@
 /** What a write puts at stake. Severities, ranks and the review all ask here. */
-import { CACHE_WORD, LAST_USE_FIELD, LOG_TABLE, NOTIFICATION_NAME, SUBSCRIPTION_LIST, tokenise } from '../../link/heuristics/index.ts';
-import { argumentId, argumentIds, literalMembers, literalProperties } from '../../link/ir/index.ts';
+import {
+  CACHE_WORD,
+  LAST_USE_FIELD,
+  LOG_TABLE,
+  MESSAGE_NOUN,
+  NOTIFICATION_NAME,
+  SPENDING_NAME,
+  SUBSCRIPTION_LIST,
+  tokenise,
+} from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, literalMembers, literalProperties, nearestFunctionName } from '../../link/ir/index.ts';
 import type { ExposedCall, RepeatedWrite } from '../../link/program-facts.ts';
-import { calleeText, type Program } from '../../link/values/index.ts';
-import { isInstrumentField, moneyInNames, valueHeldIn } from '../money/index.ts';
+import { calleeText, textOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { isInstrumentField, isPaymentTable, moneyInNames, valueHeldIn } from '../money/index.ts';
 import { functionNames, isQueued, type ReachedEffect } from './reached.ts';
 import { namesNotice, namesSideEffect } from './requests/effect-names.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
 import { isNonIdempotent, labelsOf, type Names } from './requests/non-idempotent.ts';
+import { memberSent } from './requests/payload.ts';
 import { purposeOf } from './requests/purpose.ts';
-import { addressText } from './requests/safe-posts.ts';
+import { addressText, lastUrlSegment, namesModel } from './requests/safe-posts.ts';
 import type { SideEffect } from './side-effect.ts';
+import { argumentsAt } from './statements/callback-uses.ts';
 import type { Access } from './statements/operation.ts';
 import { tableNameOf } from './statements/selectors.ts';
 import { isRowStore } from './statements/store.ts';
-import { valueMovedBy } from './value-movement.ts';
+import { isPayment, valueMovedBy } from './value-movement.ts';
 
 interface Stake {
   /** `message` goes to a person or a customer's system. `incidental` is a staff alert, a log, a cache or telemetry. `other` is not known. */
   readonly kind: Exclude<RepeatedWrite['kind'], 'bulk'>;
-  /** `moved`: a payment or a balance. `recorded`: an invoice or the like. `related`: any other request about payments. */
-  readonly money?: 'moved' | 'recorded' | 'related';
+  /** It makes a payment, or changes a balance or stock. */
+  readonly movesValue?: boolean;
+  /** A duplicate costs money: a payment, a change of a balance, or a record such as an invoice. */
+  readonly costsMoney?: boolean;
+  /** Either of those, or any other request or table about payments. Enough to rank by, but not to report. */
+  readonly concernsMoney?: boolean;
 }
+
+const MONEY = { movesValue: true, costsMoney: true, concernsMoney: true };
 
 /** `names` are those of the functions that lead to the write, innermost first. */
 export function stakeOf(program: Program, reached: ReachedEffect, names = functionNames(reached)): Stake {
   const { ref, callee, operation, resource } = reached.effect;
   const value = valueMovedBy(program, reached.effect);
-  if (value === 'stock') return { kind: 'credit' };
-  if (value !== undefined) return { kind: value === 'money' ? 'payment' : 'credit', money: 'moved' };
+  if (value !== undefined) return { kind: value === 'money' ? 'payment' : 'credit', ...MONEY, costsMoney: value !== 'stock' };
   const purpose = purposeOf(program, ref, callee, resource);
   const kind = kindOf(program, reached, purpose, names);
   if (kind === 'incidental' || kind === 'message') return { kind };
   // An unresolved `setBalance(id, sum)` shows no columns, only its name.
-  if (kind === 'payment' || (operation !== 'read' && valueHeldIn(callee.name) === 'balance')) return { kind, money: 'moved' };
+  if (kind === 'payment' || (operation !== 'read' && valueHeldIn(callee.name) === 'balance')) return { kind, ...MONEY };
   const target = callee.library.category === 'http' ? addressText(program, ref) : (resource.table ?? '');
   const members = calleeText(ref.unit, ref.call).split('.');
-  if (purpose !== 'payments' && moneyInNames(...members, target) === undefined) return { kind };
+  const namesMoney = purpose === 'payments' || moneyInNames(...members, target) !== undefined;
+  if (!namesMoney) return { kind, concernsMoney: isPaymentTable(tableNameOf(reached.effect) ?? '') };
   const created = members.slice(-2).filter((name) => !isInstrumentField(name.replace(/s$/, '')));
   const isBooked = isRowStore(program, ref, callee) || (kind === 'creation' && moneyInNames(...created, target) !== undefined);
-  return { kind, money: isBooked ? 'recorded' : 'related' };
+  return { kind, costsMoney: isBooked, concernsMoney: true };
 }
 
-/** Whether a second write moves money, or books it again. */
-export const costsMoney = (program: Program, effect: SideEffect): boolean =>
-  ['moved', 'recorded'].includes(stakeOf(program, { effect, hops: [] }).money ?? '');
+export const movesValue = (program: Program, reached: ReachedEffect): boolean => stakeOf(program, reached).movesValue === true;
+export const costsMoney = (program: Program, effect: SideEffect): boolean => stakeOf(program, { effect, hops: [] }).costsMoney === true;
+
+/** A payment, or an HTTP request that is named for paying or buying. A model call or an upload buys the user nothing. */
+export function paysOrBuys(program: Program, reached: ReachedEffect & { readonly site: CallRef }): boolean {
+  const { ref, callee, operation } = reached.effect;
+  if (isPayment(program, reached.effect)) return true;
+  if (callee.library.category !== 'http' || operation === 'read' || namesModel(program, ref)) return false;
+  if (['incidental', 'message'].includes(stakeOf(program, reached).kind)) return false;
+  const segment = lastUrlSegment(addressText(program, ref));
+  const names = [segment, ...reached.hops.map(({ unit, call }) => calleeText(unit, call))];
+  // A request to an unknown address takes its purpose from its function and file.
+  const isUnnamed = reached.site.call === ref.call && /^x*$/.test(segment);
+  if (isUnnamed) names.push(nearestFunctionName(ref.unit, ref.call.function) ?? '', ref.unit.path);
+  return names.some((name) => SPENDING_NAME.test(tokenise(name).join(' ')));
+}
+
+/** A message, or a job whose call or topic is named for one. */
+export function onlyNotifies(program: Program, step: ReachedEffect & { readonly name: string }): boolean {
+  if (!isQueued(step)) return stakeOf(program, step).kind === 'message';
+  const topic = memberSent(program, step.effect.ref, (key) => key === 'topic') ?? argumentsAt(step.effect.ref)[0];
+  const words = tokenise(`${step.name} ${textOf(topic?.unit.value(topic.id)) ?? ''}`);
+  return words.some((word) => NOTIFICATION_NAME.test(word) || (MESSAGE_NOUN.test(word) && !word.startsWith('message')));
+}
 
 function kindOf(program: Program, reached: ReachedEffect, purpose: ExposedCall['target'], names: Names): Stake['kind'] {
   const { effect } = reached;

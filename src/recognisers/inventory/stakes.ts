@@ -8,8 +8,8 @@ import type { Host } from './served-code.ts';
 
 /** `stakeOf` in the words of the review. */
 export function rowStakes(program: Program, step: ReachedEffect): Stakes {
-  const { kind, money } = stakeOf(program, step);
-  if (money !== undefined || kind === 'credit') return 'money';
+  const { kind, concernsMoney } = stakeOf(program, step);
+  if (concernsMoney === true) return 'money';
   return kind === 'message' ? 'notification' : kind === 'incidental' ? kind : 'data';
 }
 

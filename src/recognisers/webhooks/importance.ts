@@ -13,13 +13,13 @@ import { isEventRecord, isInStore, type Step } from './work.ts';
 export function settlesPayment(program: Program, step: Step): boolean {
   const { effect } = step;
   if (!isInStore(step) || isEventRecord(step) || effect.operation === 'delete') return false;
-  const stake = stakeOf(program, step).kind;
-  if (stake === 'message' || stake === 'incidental') return false;
-  if (stake === 'payment' || stake === 'credit' || valueMovedAt(program, step, false) !== undefined) return true;
+  const { kind, movesValue } = stakeOf(program, step);
+  if (kind === 'message' || kind === 'incidental') return false;
+  if (movesValue === true || valueMovedAt(program, step, false) !== undefined) return true;
   const table = tableNameOf(effect) ?? '';
   if (isPaymentTable(table) || PURCHASE_TABLE.test(tokenise(table).join(' '))) return true;
   // A new row in another table, such as a history, only describes the change.
-  if (stake === 'creation') return false;
+  if (kind === 'creation') return false;
   return effect.assignments.some(
     ({ column, values }) =>
       PLAN_COLUMN.test(tokenise(column).join(' ')) ||
