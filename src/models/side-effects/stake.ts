@@ -1,10 +1,12 @@
 /** What a write puts at stake. Severities, ranks and the review all ask here. */
 import {
+  AMBIGUOUS_SPENDING_WORD,
   CACHE_WORD,
   LAST_USE_FIELD,
   LOG_TABLE,
   MESSAGE_NOUN,
   NOTIFICATION_NAME,
+  REDIRECT_FIELD,
   SPENDING_NAME,
   SUBSCRIPTION_LIST,
   tokenise,
@@ -12,7 +14,7 @@ import {
 import { argumentId, argumentIds, literalMembers, literalProperties, nearestFunctionName } from '../../link/ir/index.ts';
 import type { ExposedCall, RepeatedWrite } from '../../link/program-facts.ts';
 import { calleeText, textOf, type CallRef, type Program } from '../../link/values/index.ts';
-import { isInstrumentField, isPaymentTable, moneyInNames, valueHeldIn } from '../money/index.ts';
+import { isAmountField, isInstrumentField, isPaymentTable, moneyInNames, valueHeldIn } from '../money/index.ts';
 import { functionNames, isQueued, type ReachedEffect } from './reached.ts';
 import { namesNotice, namesSideEffect } from './requests/effect-names.ts';
 import { isHarmlessDuplicate } from './requests/harmless-duplicates.ts';
@@ -65,6 +67,10 @@ export const costsMoney = (program: Program, effect: SideEffect): boolean => sta
 /** A payment, or an HTTP request that is named for paying or buying. A model call or an upload buys the user nothing. */
 export function paysOrBuys(program: Program, reached: ReachedEffect & { readonly site: CallRef }): boolean {
   const { ref, callee, operation } = reached.effect;
+  const sends = (isField: (key: string) => boolean): boolean => memberSent(program, ref, isField) !== undefined;
+  // With a card, the request may charge at once, and redirect only to authenticate.
+  const opensPaymentPage = callee.library.category === 'http' && sends((key) => REDIRECT_FIELD.test(key)) && !sends(isInstrumentField);
+  if (opensPaymentPage) return false;
   if (isPayment(program, reached.effect)) return true;
   if (callee.library.category !== 'http' || operation === 'read' || namesModel(program, ref)) return false;
   if (['incidental', 'message'].includes(stakeOf(program, reached).kind)) return false;
@@ -73,7 +79,9 @@ export function paysOrBuys(program: Program, reached: ReachedEffect & { readonly
   // A request to an unknown address takes its purpose from its function and file.
   const isUnnamed = reached.site.call === ref.call && /^x*$/.test(segment);
   if (isUnnamed) names.push(nearestFunctionName(ref.unit, ref.call.function) ?? '', ref.unit.path);
-  return names.some((name) => SPENDING_NAME.test(tokenise(name).join(' ')));
+  const hasAmount = sends((key) => tokenise(key).some(isAmountField));
+  const isEvidence = (word: string): boolean => hasAmount || !AMBIGUOUS_SPENDING_WORD.test(word);
+  return names.some((name) => SPENDING_NAME.test(tokenise(name).filter(isEvidence).join(' ')));
 }
 
 /** A message, or a job whose call or topic is named for one. */

@@ -83,6 +83,18 @@ it.each([
   expect((await reviewOf(service(status(state), claim + PAY))).places).toHaveLength(count);
 });
 
+it.each([
+  ['payments', 'amount, redirect_url: req.body.url', 0, 1],
+  ['payments', 'amount, returnUrl: req.body.url, paymentMethod: id', 1, 0],
+  ['transfers', 'amount, callback_url: req.body.url', 1, 0],
+  ['style-transfer', 'image: id', 0, 1],
+  ['bank-transfer', 'amount', 1, 0],
+  ['buy-data', 'plan: id', 1, 0],
+])('a request to /%s with { %s } gives %i findings and %i places', async (address, body, ...counts) => {
+  const { findings, places } = await reviewOf(service(REFUND, `await axios.post('https://api.acme.dev/${address}', { ${body} });`));
+  expect([findings.filter(({ messageId }) => messageId === 'refunded').length, places.length]).toEqual(counts);
+});
+
 it('keeps the answer to the place that it replaces', async () => {
   const { root } = await judgedBy(RULE, service(REFUND));
   const settings = path.join(root, 'fallacies.config.json');
