@@ -35,6 +35,7 @@ export const AUDIT_LOG_STORE = heuristic(
   ['db.auditLog.create'],
   ['db.audit.create'],
 );
+export const USE_COUNTER = heuristic(/^(total_?)?(use|usage|request|hit|access|log_?in)s?(_?count)?$/i, ['usageCount'], ['tokenVersion']);
 /** A timestamp that the next use overwrites. */
 export const LAST_USE_FIELD = heuristic(
   /^last_?(used|seen|active|access(ed)?|log_?in)(_?(at|on|date|time))?$/i,

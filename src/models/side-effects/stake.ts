@@ -127,11 +127,15 @@ export function isNoise(program: Program, reached: ReachedEffect, names = functi
 export const isLogTable = (table: string): boolean => LOG_TABLE.test(tokenise(table).join(' '));
 
 /** `keys.update({ where: { id }, data: { lastUsedAt: new Date() } })`: the next use writes it again. */
-export function writesOnlyLastUse({ ref: { unit, call }, assignments, statement: { verb, written, chain } }: Access): boolean {
+export function writesOnlyLastUse(access: Access, ignoredColumns: readonly string[] = []): boolean {
+  const { ref, assignments } = access;
+  const { verb, written, chain } = access.statement;
+  const { unit, call } = ref;
   const outer = chain.flatMap(argumentIds);
   const parsed = [...assignments.map(({ column }) => column), ...written.map(({ name }) => name)];
   const columns = parsed.length > 0 ? parsed : literalProperties(unit, argumentId(call, 1)).map(({ key }) => key);
-  if (verb !== 'other' || columns.length === 0 || !columns.every((column) => LAST_USE_FIELD.test(column))) return false;
+  const judged = columns.filter((column) => !ignoredColumns.includes(column));
+  if (verb !== 'other' || judged.length === 0 || !judged.every((column) => LAST_USE_FIELD.test(column))) return false;
   // A spread may bring other columns.
   const objects = [...outer, ...outer.flatMap((id) => literalProperties(unit, id).map(({ value }) => value))];
   return objects.flatMap((id) => literalMembers(unit, id)).every(({ kind }) => kind === 'property');

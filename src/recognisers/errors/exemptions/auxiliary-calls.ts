@@ -9,11 +9,13 @@ import {
   EXPIRY_COMMAND,
   FILE_REMOVAL,
   LONE_EXPIRY_CALL,
+  USE_COUNTER,
 } from '../../../link/heuristics/index.ts';
 import { enclosing, nodesIn, type CallEvent, type FileUnit, type Node } from '../../../link/ir/index.ts';
 import { CONNECTION_PROBE } from '../../../link/sql/index.ts';
 import { argument, calleeText, sqlText, valueName, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
+import { incrementsOf, sideEffectOf, valueMovedBy, writesOnlyLastUse } from '../../../models/side-effects/index.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, shortCalleeName } from '../propagation/calls.ts';
 import { failuresOfCall } from '../propagation/failures.ts';
@@ -96,4 +98,13 @@ export function isBookkeeping({ unit, isCallback, guardedCalls, success }: Handl
         [AUDIT_LOG_STORE, LONE_EXPIRY_CALL].some((pattern) => pattern.test(calleeText(unit, call))),
     )
   );
+}
+
+/** It writes the time of the last use, and may count that use. The uses of a coupon are no mere statistic. */
+export function onlyRecordsUse(program: Program, { ref, callee }: ReachedCall): boolean {
+  const effect = sideEffectOf(program, ref, callee);
+  const counters = incrementsOf(program, effect).flatMap(({ column, isDecrease }) =>
+    !isDecrease && USE_COUNTER.test(column) ? column : [],
+  );
+  return writesOnlyLastUse(effect, counters) && (counters.length === 0 || valueMovedBy(program, effect) === undefined);
 }

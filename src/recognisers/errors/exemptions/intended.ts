@@ -4,7 +4,6 @@ import { ERROR_PARAMETER, ERROR_REPORTER, LINK_PREVIEW_ROUTE, SCHEMA_CREATION, T
 import { callsInBlock, type CallEvent } from '../../../link/ir/index.ts';
 import { callees, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, type ReachedCall } from '../../../models/calls/index.ts';
-import { sideEffectOf, writesOnlyLastUse } from '../../../models/side-effects/index.ts';
 import { firstFeasible, outgoingOfCall } from '../../../models/summaries/index.ts';
 import type { Handler } from '../handler.ts';
 import { isNamedAsPredicate } from '../outcome/lookups.ts';
@@ -12,7 +11,7 @@ import { retriesSameCall } from '../outcome/loops.ts';
 import { isNullishText } from '../outcome/plain-values.ts';
 import { checkedCallsAfter } from '../outcome/position.ts';
 import { isInHandlerFunction, literalOptions, shortCalleeName } from '../propagation/calls.ts';
-import { guardsAuxiliaryCalls, isBookkeeping } from './auxiliary-calls.ts';
+import { guardsAuxiliaryCalls, isBookkeeping, onlyRecordsUse } from './auxiliary-calls.ts';
 import { isReadThroughCache, readsCache } from './caches.ts';
 import { commentGivesReason } from './comments.ts';
 import { enrichesParameter, isOneOfSeveralResults, loadsOnlyLabel, readsOptionalPart, requestsArbitrarySite } from './optional-data.ts';
@@ -23,7 +22,7 @@ export function mayBeIntended(program: Program, handler: Handler, fallback: stri
   return (
     commentGivesReason(handler.comment) ||
     handler.remoteCalls.every((call) => failsIfAlreadyPresent(call) || recordsAnotherError(handler, call.ref)) ||
-    handler.remoteCalls.every(({ ref, callee }) => writesOnlyLastUse(sideEffectOf(program, ref, callee))) ||
+    handler.remoteCalls.every((call) => onlyRecordsUse(program, call)) ||
     (fallback === undefined && guardsAuxiliaryCalls(program, handler)) ||
     (isNullishText(fallback) && readsCache(handler)) ||
     isReadThroughCache(program, handler) ||
