@@ -3,11 +3,12 @@ import { withFileIfMethod } from '../../base/handler-name.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
-import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../calls/index.ts';
 import { shortName } from './exposure.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
 import type { Names } from './requests/non-idempotent.ts';
+import { memberSent, partsOf } from './requests/payload.ts';
 import { stakeOf } from './stake.ts';
 
 const WORST_FIRST: readonly RepeatedWrite['kind'][] = ['payment', 'credit', 'bulk', 'creation', 'message', 'other', 'incidental'];
@@ -51,7 +52,19 @@ function kindOf(program: Program, reached: ReachedEffect, repeated: readonly Cal
   if (stake === 'payment' || stake === 'credit') return stake;
   // A dead letter or an alert is sent only after a failure.
   if (repeated.some(({ unit, call }) => isInCatch(unit, call))) return 'incidental';
-  return stake === 'message' && repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : stake;
+  if (stake !== 'message') return stake;
+  return hasBccList(program, reached.effect.ref) || repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : stake;
+}
+
+/** A fixed or configured `bcc` is only a copy for the sender. */
+function hasBccList(program: Program, ref: CallRef): boolean {
+  const bcc = memberSent(program, ref, (key) => /^bcc(?:Addresses)?$/i.test(key));
+  if (bcc === undefined) return false;
+  const value = program.evaluate(bcc);
+  const addresses = value.is === 'array' ? partsOf(value).map((part) => program.evaluate(part)) : [value];
+  const isFixed = addresses.flatMap(possibleValuesOf).every(({ is }) => ['constant', 'environment', 'undefined'].includes(is));
+  // An empty list is filled later.
+  return addresses.length === 0 || !isFixed;
 }
 
 /** Whether the call runs for each element of a list, in a loop or array callback, even through a concurrency limiter. */

@@ -95,6 +95,10 @@ describe.each([
 ])('a notice that %s repeats', (_, around) => {
   it.each([
     ['low', MAIL],
+    ['low', MAIL.replace('{', "{ bcc: ['archive@acme.dev'],")],
+    ['low', MAIL.replace('{', '{ bcc: process.env.ARCHIVE,')],
+    ['medium', MAIL.replace('{', '{ bcc: data.list,')],
+    ['medium', MAIL.replace('{', '{ bcc: [...data.list],')],
     ['medium', `${MAIL} await axios.get(process.env.DESK);`],
     ['medium', `for (const to of data.list) ${MAIL}`],
     ['medium', `for (let index = 0; index < data.count; index++) ${MAIL}`],
