@@ -69,6 +69,16 @@ export const paymentKeys: readonly PaymentKey[] = [
     source: 'https://github.com/paypal/paypal-rest-api-specifications, payments_payouts_batch_v1.json',
   },
   {
+    provider: 'PayPal',
+    // Other providers have a `/v2/payments` too.
+    request: /\/v2\/payments\/(?:captures|authorizations)\//,
+    fields: ['PayPal-Request-Id'],
+    place: 'headers',
+    keptFor: '45 days',
+    onRepeat: 'the latest status of the first request',
+    source: 'https://developer.paypal.com/reference/guidelines/idempotency, and payments_payment_v2.json of its specifications',
+  },
+  {
     provider: 'RazorpayX',
     request: /api\.razorpay\.com\/v1\/payouts\/?$/,
     fields: ['X-Payout-Idempotency'],
@@ -92,6 +102,7 @@ export const paymentKeys: readonly PaymentKey[] = [
     fields: ['receipt', 'X-Refund-Idempotency'],
     place: 'body',
     onRepeat: 'an error',
+    caution: '"Duplicate receipt" means that the refund exists, so do not treat it as a failure.',
     source: 'https://razorpay.com/docs/api/refunds/create-normal and normal-refunds-idempotent',
   },
   {

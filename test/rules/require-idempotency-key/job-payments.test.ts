@@ -67,6 +67,7 @@ it.each([
 it.each([
   ['api.stripe.com/v1/transfers', 'Idempotency-Key', 'headers'],
   ['api-m.paypal.com/v1/payments/payouts', 'sender_batch_header.sender_batch_id', 'body'],
+  ['api-m.paypal.com/v2/payments/captures/1/refund', 'PayPal-Request-Id', 'headers'],
   ['api.razorpay.com/v1/payouts', 'X-Payout-Idempotency', 'headers'],
   ['api.razorpay.com/v1/transfers', 'X-Transfer-Idempotency', 'headers'],
   ['api.razorpay.com/v1/payments/1/refund', 'receipt', 'body'],

@@ -72,3 +72,14 @@ it.each([
 ])('judges a request with a key header in %s', async (_name, head, call, isReported) => {
   expect((await outcomeOf(`import axios from 'axios'; ${head}`, `await retry(() => ${call});`)) === 'finding').toBe(isReported);
 });
+
+it.each([
+  ["razorpay.payments.refund(input.a, { amount: 5 }, { headers: { 'X-Refund-Idempotency': input.key } })", true],
+  ["razorpay.payments.refund(input.a, { amount: 5 }, { 'X-Refund-Idempotency': input.key })", true],
+  ["razorpay.transfers.create({ amount: 5 }, { headers: { 'X-Transfer-Idempotency': input.key } })", true],
+  ['razorpay.payments.refund(input.a, { amount: 5, receipt: input.key })', false],
+  ["axios.post('https://pay.acme.dev/v2/payments/1/refunds', { amount: 5 }, { headers: { 'Idempotency-Key': input.key } })", false],
+])('%s is reported: %s', async (call, isReported) => {
+  const head = "import axios from 'axios'; import Razorpay from 'razorpay'; const razorpay = new Razorpay({});";
+  expect((await outcomeOf(head, `await retry(() => ${call});`)) === 'finding').toBe(isReported);
+});
