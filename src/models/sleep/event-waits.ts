@@ -1,15 +1,16 @@
 /** Whether an awaited value waits for an event. Such a wait delays the next attempt for an unknown time. */
 import { EVENT_WAIT_FUNCTION } from '../../link/heuristics/index.ts';
-import { callsWithin, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineFunctionQuery } from '../../link/query/index.ts';
 import { callees, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { reachOfFunction } from '../calls/index.ts';
-import { awaitedIn, chainedPromise, localCallbackAt, passesResolve } from './promises.ts';
+import { awaitedIn, callsThatMayResolve, chainedPromise, isWithResolvers, passesResolve, promiseSource } from './promises.ts';
 
 /** `page.waitForNavigation()`, `once(server, 'listening')`, or a project function that awaits one of them. */
 export function waitsForEvent(program: Program, unit: FileUnit, id: ValueId): boolean {
-  const call = unit.callOf(rootOf(unit.facts, id, ['awaited']));
+  const call = promiseSource(unit, rootOf(unit.facts, id, ['awaited']));
   if (call === undefined) return false;
+  if (isWithResolvers({ unit, call })) return isResolvedByListener(program, { unit, call });
   const promise = chainedPromise({ unit, call });
   if (promise !== undefined) return waitsForEvent(program, unit, promise);
   const targets = callees(program, { unit, call });
@@ -36,11 +37,7 @@ const ADDS_LISTENER = /^(once|on|addListener|addEventListener|prependOnceListene
 /** `new Promise((resolve) => socket.once('drain', resolve))` */
 function isResolvedByListener(program: Program, promise: CallRef): boolean {
   const { unit } = promise;
-  const executor = localCallbackAt(program, promise, 0);
-  return (
-    executor !== undefined &&
-    callsWithin(unit, executor).some(
-      (call) => ADDS_LISTENER.test(unit.callName(call)) && passesResolve(program, { unit, call }, LISTENER_POSITION, executor),
-    )
+  return callsThatMayResolve(program, promise).some(
+    (call) => ADDS_LISTENER.test(unit.callName(call)) && passesResolve(program, { unit, call }, LISTENER_POSITION, promise),
   );
 }

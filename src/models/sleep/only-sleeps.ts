@@ -1,10 +1,10 @@
 /** Separates a sleep from work that pauses somewhere inside. */
 import { sourcesOf } from '../../link/dataflow/index.ts';
-import { argumentId, callsWithin, literalAt, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { argumentId, literalAt, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineFunctionQuery } from '../../link/query/index.ts';
 import { callees, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { reachOfCall, reachOfFunction } from '../calls/index.ts';
-import { awaitedIn, localCallbackAt, passesResolve } from './promises.ts';
+import { awaitedIn, callsThatMayResolve, isWithResolvers, passesResolve, promiseSource } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits } from './timers.ts';
 import { hasWait } from './wait.ts';
 
@@ -15,7 +15,7 @@ export function pausesLocally(program: Program, ref: CallRef): boolean {
 
 /** Whether the call waits for a timer and nothing else. Its name counts only if the callee is unresolved. */
 export function isSleep(program: Program, ref: CallRef): boolean {
-  if (ref.call.construct) return executorWaits(program, ref).length > 0 && !executorStartsWork(program, ref);
+  if (ref.call.construct || isWithResolvers(ref)) return executorWaits(program, ref).length > 0 && !executorStartsWork(program, ref);
   const resolved = callees(program, ref).filter((callee) => callee.is === 'function' || callee.is === 'operation');
   // `queue.pause()` and `transaction.wait()` have no duration.
   if (resolved.length === 0) return ref.call.arguments.length > 0 && presumedWaits(program, ref).length > 0;
@@ -29,12 +29,10 @@ export function isSleep(program: Program, ref: CallRef): boolean {
 /** Whether the executor makes a remote call, or lets something other than a timer or an abort signal settle the promise. */
 function executorStartsWork(program: Program, promise: CallRef): boolean {
   const { unit } = promise;
-  const executor = localCallbackAt(program, promise, 0);
-  const settlers = callsWithin(unit, executor).filter(
+  const settlers = callsThatMayResolve(program, promise).filter(
     (call) =>
-      executor !== undefined &&
       literalAt(unit, argumentId(call, 0)) !== 'abort' &&
-      call.arguments.some((_, position) => passesResolve(program, { unit, call }, position, executor)),
+      call.arguments.some((_, position) => passesResolve(program, { unit, call }, position, promise)),
   );
   return settlers.length > 1 || reachOfCall(program, promise).locality === 'remote';
 }
@@ -45,7 +43,7 @@ const onlySleeps = defineFunctionQuery(
     const calls = awaitedIn(program, fn)
       .flatMap((id) => alternativesOf(unit, id))
       .filter((id) => !['constant', 'undefined'].includes(unit.value(id)?.kind ?? ''))
-      .map((id) => unit.callOf(id))
+      .map((id) => promiseSource(unit, id))
       .filter((call) => call === undefined || !isSettledPromise(unit, call));
     return (
       calls.length > 0 &&

@@ -1,11 +1,11 @@
 /** Recognises the calls that pause directly: a library's sleep, a promise around a timer, and an unresolved function named `sleep`. */
 import { ATTEMPT_NUMBER, SLEEP_ALIAS, SLEEP_FUNCTION, unitOfName } from '../../link/heuristics/index.ts';
-import { callsWithin, functionBody, functionsWithin, isInCatch, nodesIn } from '../../link/ir/index.ts';
+import { functionBody, functionsWithin, isInCatch, nodesIn } from '../../link/ir/index.ts';
 import { argumentAt, argumentInFrame, callees, calleeText } from '../../link/values/index.ts';
 import type { Callee, CallRef, Program, Ref } from '../../link/values/index.ts';
 import { readsClock } from '../clock/index.ts';
 import { isExponential } from './exponential.ts';
-import { localCallbackAt, passesResolve } from './promises.ts';
+import { callsThatMayResolve, passesResolve } from './promises.ts';
 
 export interface Wait {
   /** The expression for the duration, if it is resolved. */
@@ -41,17 +41,15 @@ const POSSIBLY_CALLABLE: ReadonlySet<string> = new Set(['function', 'parameter',
 
 /** `new Promise((resolve) => setTimeout(resolve, ms))`. A timer that rejects the promise is a deadline and does not match. */
 export function executorWaits(program: Program, promise: CallRef): readonly Wait[] {
-  const executor = localCallbackAt(program, promise, 0);
-  if (executor === undefined) return [];
-  return callsWithin(promise.unit, executor).flatMap((call): readonly Wait[] => {
+  return callsThatMayResolve(program, promise).flatMap((call): readonly Wait[] => {
     const timer = { unit: promise.unit, frame: promise.frame, call };
     for (const callee of callees(program, timer)) {
       if (callee.is !== 'operation' || callee.operation.is !== 'delay') continue;
       const { runs, repeats, duration, unit } = callee.operation;
-      if (runs === undefined || !passesResolve(program, timer, runs, executor)) continue;
+      if (runs === undefined || !passesResolve(program, timer, runs, promise)) continue;
       return [repeats === true ? { duration: clockPollDuration(program, timer), unit } : timerWait(timer, duration.argument, unit)];
     }
-    return isFrameworkTimer(timer) && passesResolve(program, timer, 0, executor) ? [{ duration: argumentAt(timer, 1), unit: 'ms' }] : [];
+    return isFrameworkTimer(timer) && passesResolve(program, timer, 0, promise) ? [{ duration: argumentAt(timer, 1), unit: 'ms' }] : [];
   });
 }
 

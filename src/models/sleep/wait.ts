@@ -4,7 +4,7 @@ import { contains, functionBody, nodesIn, type ValueId } from '../../link/ir/ind
 import { defineFunctionQuery, defineQuery, exceeds, limits } from '../../link/query/index.ts';
 import { argumentAt, callees, type Callee, type CallRef, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { arrayCallbackOf, reachOfFunction } from '../calls/index.ts';
-import { awaitedIn, chainedPromise } from './promises.ts';
+import { awaitedIn, chainedPromise, isWithResolvers, promiseSource } from './promises.ts';
 import { executorWaits, libraryWaits, presumedWaits, type Wait } from './timers.ts';
 
 interface Search {
@@ -65,12 +65,13 @@ function waitsOfValue(program: Program, ref: Ref, search: Search): readonly Wait
   if (value === undefined || exceeds(search.depth, 'retryPaths.waitDepth')) return [];
   if (value.kind === 'awaited') return waitsOfValue(program, { ...ref, id: value.value }, deeper(search));
   if (value.kind === 'choice') return collect(search, value.options, (id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
-  const call = ref.unit.callOf(ref.id);
+  const call = promiseSource(ref.unit, ref.id);
   return call === undefined ? [] : waitsOfCall(program, { ...ref, call }, deeper(search));
 }
 
 /** Like {@link waitsOf}, for the result of a call. */
 export function waitsOfCall(program: Program, ref: CallRef, search = FIND_ALL): readonly Wait[] {
+  if (isWithResolvers(ref)) return executorWaits(program, ref);
   const promise = chainedPromise(ref);
   if (promise !== undefined) return [...waitsOfValue(program, { ...ref, id: promise }, search), ...callbackWaits(program, ref, search)];
   const resolved = collect(search, callees(program, ref), (callee) => waitsOfCallee(program, ref, callee, search));

@@ -1,10 +1,11 @@
 /** Recognises promises that settle after a delay. Racing a call against such a promise gives it a timeout. */
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, callsWithin, functionLiteral, isPromiseClass, usesIn } from '../../../link/ir/index.ts';
+import { argumentId, callsWithin, contains, functionLiteral, isPromiseClass, usesIn, usesOfValue } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, FunctionId, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { absent, argument, callees, possibleValuesOf, returnsOf } from '../../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
+import { isWithResolvers, promiseSource } from '../../../models/sleep/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { isAssignedToMember } from '../model/syntax.ts';
 import { isClearedAtOnce } from './cleared-timers.ts';
@@ -18,13 +19,14 @@ export function isTimerPromise(program: Program, unit: FileUnit, operand: ValueI
       return callee?.kind === 'member' && (callee.property === 'then' || callee.property === 'promise') ? [callee.object] : undefined;
     },
     matches: (_value, id) => {
-      const call = unit.callOf(id);
+      const call = promiseSource(unit, id);
       return call !== undefined && isTimerCall(program, unit, call);
     },
   }).found;
 }
 
 function isTimerCall(program: Program, unit: FileUnit, call: CallEvent): boolean {
+  if (isWithResolvers({ unit, call })) return isSettledByTimer(program, unit, call);
   const executor = executorOf(program, unit, call);
   if (executor !== undefined) return startsTimer(program, unit, executor) && maySettle(unit, executor);
   return callees(program, { unit, call }).some((callee) => {
@@ -32,6 +34,14 @@ function isTimerCall(program: Program, unit: FileUnit, call: CallEvent): boolean
     if (callee.is === 'operation') return callee.operation.is === 'delay' && callee.operation.runs === undefined;
     return callee.is === 'function' && isTimerFunction(program, callee.fn);
   });
+}
+
+/** Whether a timer uses the `resolve` or `reject` that this `Promise.withResolvers()` gives. */
+function isSettledByTimer(program: Program, unit: FileUnit, creation: CallEvent): boolean {
+  const settling = usesOfValue(unit, creation.result)
+    .flatMap((use) => (use.as === 'object' && use.property !== 'promise' ? usesOfValue(unit, use.by) : []))
+    .flatMap((use) => ('call' in use ? [use.call] : []));
+  return timerCalls(program, unit, creation.function).some((timer) => settling.some(({ span }) => contains(timer.span, span)));
 }
 
 /** False for `new Promise(() => setTimeout(warn, ms))`, which uses neither `resolve` nor `reject`. */
