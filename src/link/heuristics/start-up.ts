@@ -5,8 +5,8 @@ import { heuristic } from './define.ts';
 export const MAIN_MODULE = heuristic(/^(?:src\/)?(?:index|main|start|server|app)\.[cm]?[jt]sx?$/, ['src/main.ts'], ['src/http/index.ts']);
 /** A module that a framework loads without an import, by its path in the package. */
 export const FRAMEWORK_HOOK = heuristic(
-  /^(?:src\/)?(?:instrumentation|hooks\.server|next\.config|config\/bootstrap|app\/entry\.server|server\/plugins\/[^/]+)\.[cm]?[jt]sx?$/,
-  ['instrumentation.ts', 'server/plugins/http.ts'],
+  /^(?:src\/)?(?:instrumentation|hooks\.server|next\.config|config\/bootstrap|app\/entry\.server|server\/(?:plugins|boot)\/[^/]+)\.[cm]?[jt]sx?$/,
+  ['instrumentation.ts', 'server/plugins/http.ts', 'server/boot/http.js'],
   ['src/dispatcher.ts'],
 );
 /** A file that may hold Node's command line or `NODE_OPTIONS`. */

@@ -15,7 +15,8 @@ import { boundAround } from '../timers/bounds.ts';
 import { narrowIfClearedBeforeBody, unknownIfClearedEarly } from '../timers/cleared-timers.ts';
 import { proxyOutcome } from '../timers/deadline-proxies.ts';
 import { unlessMistimed } from '../timers/mistimed.ts';
-import { destroysOnTimeout } from '../timers/timeout-listeners.ts';
+import { signalOutcome } from '../timers/signals.ts';
+import { destroysOnTimeout, signalsDestroying } from '../timers/timeout-listeners.ts';
 import { clientOutcome } from './client-outcome.ts';
 import { readsBodyLater, untilHeaders } from './late-body-reads.ts';
 
@@ -84,9 +85,11 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
   const outcome = unlessMistimed(ref, unknownIfClearedEarly(ref, unknownIfConfigurable(ref, afterInterceptors)));
   // A response with an `ok` member is fetch-like: it arrives before its body has been read.
   const resolvesAtHeaders = callee.operation.failureIn?.includes('ok') === true;
+  const signals = facts.options.some(({ needsDestroy }) => needsDestroy === true) ? signalsDestroying(program, ref) : [];
   return strongest([
     resolvesAtHeaders ? narrowIfClearedBeforeBody(program, outcome) : outcome,
     ...chainedSetterOutcomes(program, ref, callee, facts),
+    ...signals.map((signal) => unlessMistimed(ref, unknownIfClearedEarly(ref, signalOutcome(program, signal, 'call')))),
   ]);
 }
 

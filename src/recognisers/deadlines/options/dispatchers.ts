@@ -60,7 +60,8 @@ export function isCalled(program: Program, fn: FunctionRef): Answer {
 function isUsedByImporter(program: Program, unit: FileUnit, name: string | undefined): boolean {
   return loadersOf(program, unit).some((loader) =>
     [...usesIn(loader).keys()].some((id) => {
-      const value = loader.value(id)?.kind === 'import' ? program.evaluate({ unit: loader, id }) : undefined;
+      const kind = loader.value(id)?.kind;
+      const value = kind === 'import' || kind === 'module' ? program.evaluate({ unit: loader, id }) : undefined;
       return value?.is === 'function' && value.unit === unit && factsOf(value)?.name === name;
     }),
   );

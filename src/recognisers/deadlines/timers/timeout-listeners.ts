@@ -1,9 +1,9 @@
-/** Checks whether a listener acts on the `timeout` event of a Node request. The option alone emits the event and ends nothing. */
+/** Checks whether a listener ends a Node request. Its `timeout` option alone emits an event and ends nothing. */
 import { someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { callsWithin, methodCalls, operands } from '../../../link/ir/index.ts';
+import { argumentId, callsWithin, literalAt, methodCalls, operands } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
-import { argument, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { argument, mayRunInFrame, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { executorOf } from './timer-promises.ts';
 
 const ABORTING_METHODS = new Set(['destroy', 'abort']);
@@ -16,6 +16,16 @@ export function destroysOnTimeout(program: Program, ref: CallRef): boolean {
   return registrations.some(
     ({ call: registration, object }) => refersToRequest(unit, object, call) && registersClosingListener(program, ref, registration),
   );
+}
+
+/** The signals whose listener ends the request: `signal.addEventListener('abort', () => request.destroy())`. */
+export function signalsDestroying(program: Program, request: CallRef): readonly Abstract[] {
+  return methodCalls(request.unit, 'addEventListener').flatMap(({ call, object: id }) => {
+    const registration = { ...request, call };
+    const listener = literalAt(request.unit, argumentId(call, 0)) === 'abort' ? argument(program, registration, 1) : undefined;
+    const destroys = listener?.is === 'function' && destroysRequest(program, request, listener);
+    return destroys && mayRunInFrame(program, registration) ? [program.evaluate({ ...request, id })] : [];
+  });
 }
 
 /** Whether `object` is the request, a variable or field that holds it, or a chain on it such as `request.on('error', …)`. */
@@ -45,7 +55,7 @@ function registersClosingListener(program: Program, request: CallRef, registrati
   if (listener === undefined) return false;
   if (listener.is !== 'function') return listener.is !== 'undefined';
   return (
-    closesThroughHelper(program, request, listener) ||
+    destroysRequest(program, request, listener) ||
     callsWithin(listener.unit, listener.function).some((call) => {
       const called = listener.unit.callee(call);
       // A parameter of a promise executor is `resolve` or `reject`.
@@ -58,8 +68,8 @@ function registersClosingListener(program: Program, request: CallRef, registrati
   );
 }
 
-/** `() => this.cancel()` or `() => cancel(request)`. A helper that ends some other stream does not count. */
-function closesThroughHelper(program: Program, request: CallRef, listener: FunctionValue): boolean {
+/** `() => request.destroy()`, `() => this.cancel()` or `() => cancel(request)`. A helper that ends some other stream does not count. */
+function destroysRequest(program: Program, request: CallRef, listener: FunctionValue): boolean {
   const requestParameters = new Set<Value | undefined>();
   const holdsRequest = (unit: FileUnit, id: ValueId): boolean =>
     requestParameters.has(unit.value(id)) || (unit === request.unit && refersToRequest(unit, id, request.call));
