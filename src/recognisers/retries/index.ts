@@ -31,3 +31,4 @@ export { isDetachedWithCatch, isFireAndForget } from './effects/failure-visibili
 export { resendingOf } from './resending.ts';
 export { neverFails } from './attempts/failure-propagation.ts';
 export { mayFailAfter } from './effects/failure-visibility.ts';
+export { valueTestedAsMissing } from './effects/existence-checks.ts';

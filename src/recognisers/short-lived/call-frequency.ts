@@ -1,12 +1,23 @@
 /** Whether a call runs once, or each time that an entry point does. */
 import { callersOf, transitiveCallers, unitsInScope } from '../../link/callgraph/index.ts';
 import { flowsFrom } from '../../link/dataflow/index.ts';
-import { enclosing, EXPRESSION, functionBody, guardsOf, locate } from '../../link/ir/index.ts';
+import {
+  conditionsKnownAt,
+  contains,
+  enclosing,
+  EXPRESSION,
+  functionBody,
+  guardsAtSpan,
+  guardsOf,
+  locate,
+  variableReadBy,
+} from '../../link/ir/index.ts';
 import type { FileUnit, FunctionFacts, Value, ValueId } from '../../link/ir/index.ts';
 import type { Location, Unknown } from '../../link/program-facts.ts';
 import { defineQuery, limits, programOrFile } from '../../link/query/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { entriesIn, functionPlaceOf, functionsDeployedFrom, isOperationalRoute, type Entry } from '../../models/entries/index.ts';
+import { valueTestedAsMissing } from '../retries/index.ts';
 
 export type CallFrequency =
   | { readonly kind: 'entry'; readonly by: Entry['by']; readonly what: string; readonly location: Location }
@@ -107,6 +118,20 @@ function isLazyInitialisation({ unit, call }: CallRef): boolean {
     return binding !== undefined && binding.function !== call.function && binding.writes.some(isResult);
   };
   return flowsFrom(unit, tests, { edges: EXPRESSION, matches: holdsResult }).found;
+}
+
+/** Whether the call follows `if (regions) return regions`, its function fills that module variable, and nothing resets it. */
+export function runsUntilCached({ unit, call }: CallRef): boolean {
+  const body = functionBody(unit, call.function);
+  return conditionsKnownAt(unit, call).some(({ value, truth }) => {
+    const cache = unit.binding(variableReadBy(unit, valueTestedAsMissing(unit, value, truth)));
+    const [fill, ...resets] = cache?.function === 0 ? cache.writes.filter((write) => write.function !== 0) : [];
+    if (fill?.function !== call.function || resets.length > 0) return false;
+    const isConditional = guardsAtSpan(body, fill.span).some(({ region }) => !contains(region.span, call.span));
+    // `done = rows.length === 0` may stay false.
+    const mayStayFalse = ['binary', 'unary'].includes(unit.value(fill.value)?.kind ?? '');
+    return !isConditional && !mayStayFalse;
+  });
 }
 
 /** The result and the expressions that may evaluate to it: `await open()`, `channel ?? open()`. */

@@ -7,7 +7,7 @@ import type { ShortLivedGuard } from '../../link/program-facts.ts';
 import { limits, sitesAt } from '../../link/query/index.ts';
 import { callees, calleeText, creationOptions, libraryRef, meetsCatalogCondition, optionAt } from '../../link/values/index.ts';
 import type { CallRef, OperationCallee, Program } from '../../link/values/index.ts';
-import { callFrequency } from './call-frequency.ts';
+import { callFrequency, runsUntilCached } from './call-frequency.ts';
 import { connectionGuardOf } from './connection-guard.ts';
 import { escapeOf } from './escape.ts';
 
@@ -81,7 +81,9 @@ function lifetimeOf(program: Program, ref: CallRef, callee: OperationCallee, sor
   if (sort === 'connections' && (adoptsConnections(program, ref, callee) || dependsOnCaller(ref)))
     return without({ kind: 'unknown', reason: "it is built from this function's arguments" });
   const runs = callFrequency(program, ref);
-  if (runs.kind === 'once') return without({ kind: 'kept', how: 'the function runs once, or only until its result is cached' });
+  // A mutex or breaker must also be shared by the calls that come before the cache is filled.
+  const isSetUp = sort === 'connections' && runsUntilCached(ref);
+  if (runs.kind === 'once' || isSetUp) return without({ kind: 'kept', how: 'the function runs once, or only until its result is cached' });
   if (sort === 'connections' && runs.kind === 'unknown') return without(runs);
   if (shared !== undefined && !isUnsharedForSomeCaller(program, ref))
     return without({ kind: 'unknown', reason: 'its options could not be resolved, and may share its state' });
@@ -144,7 +146,7 @@ function droppedByCallers(program: Program, ref: CallRef): ShortLivedGuard['rela
   const entries = callers.flatMap((caller) => {
     const escape = escapeOf(program, caller, 'connections');
     const runs = escape.kind === 'used' && escape.closed === true ? callFrequency(program, caller) : undefined;
-    return runs?.kind === 'entry' ? [{ caller, runs }] : [];
+    return runs?.kind === 'entry' && !runsUntilCached(caller) ? [{ caller, runs }] : [];
   });
   if (entries.length === 0 || entries.length < callers.length) return undefined;
   return entries.flatMap(({ caller, runs }) => [
