@@ -28,6 +28,7 @@ import {
   runsInTransaction,
   sessionHoldsAt,
   type OpenTransaction,
+  statementHolder,
 } from '../../models/side-effects/index.ts';
 import type { SessionHold } from '../../models/side-effects/index.ts';
 import { transactionControlOf } from '../../models/summaries/index.ts';
@@ -63,15 +64,8 @@ function mayBeOnlyBuilt(step: Step): boolean {
       unit.callOf(id)?.used === 'dropped' ||
       unit.callName(unit.callOf(id)) === 'then' ||
       usesOf(id).some((use) => use.as === 'argument' && PROMISE_JOINS.includes(unit.callName(use.call))),
-    next: (id) => usesOf(id).flatMap((use) => holderOf(unit, use) ?? []),
+    next: (id) => usesOf(id).flatMap((use) => statementHolder(unit, use) ?? []),
   }).found;
-}
-
-/** The value that has the statement after this use. */
-function holderOf(unit: FileUnit, use: Use): ValueId | undefined {
-  if (use.as === 'argument') return unit.callName(use.call) === 'push' ? unit.receiverId(use.call) : undefined;
-  if (use.as === 'return') return unit.passedTo(use.function)?.call.result;
-  return use.as === 'same' || use.as === 'element' || use.as === 'spread' ? use.by : undefined;
 }
 
 const transactionsAt = (program: Program, ref: CallRef): readonly SessionHold[] =>

@@ -1,8 +1,8 @@
 /** Key headers that are assigned, as in `if (key) headers['Idempotency-Key'] = key`, and the requests that may get them. */
 import { flowsFrom, sourcesOf } from '../../../link/dataflow/index.ts';
 import { EXPLICIT_KEY_HEADER, PER_OPERATION_KEY } from '../../../link/heuristics/index.ts';
-import { ALIAS, argumentIds, callsNamed, OBJECT } from '../../../link/ir/index.ts';
-import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { ALIAS, argumentIds, callsNamed, OBJECT, usesOfValue } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { callPathOf, textOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../calls/index.ts';
@@ -36,19 +36,24 @@ const assignmentsIn = defineQuery((program: Program, unit: FileUnit): readonly R
 function receiversOf(program: Program, unit: FileUnit, headers: ValueId | undefined, writer: FunctionId): Receivers {
   const { ids, values } = sourcesOf(unit, headers, { edges: [...ALIAS, 'member'] });
   if (values.some(({ kind }) => kind === 'this')) return 'any';
-  const passedTo = (holders: readonly ValueId[]): readonly CallEvent[] =>
+  const path = values.flatMap((value) => (value.kind === 'member' ? [value.property] : []));
+  // A call that is given `config.baseURL` does not get `config.headers`.
+  const isOtherPart = (value: Value): boolean => value.kind === 'member' && !path.includes(value.property) && !isKeyName(value.property);
+  const passedTo = (holders: readonly ValueId[], skips?: typeof isOtherPart): readonly CallEvent[] =>
     unit.facts.calls.filter(
       (call) =>
         flowsFrom(unit, [call.callee, ...argumentIds(call)], {
           edges: [...ALIAS, ...OBJECT, 'member', 'argument', 'receiver'],
+          barrier: (value, id) => id !== call.callee && skips?.(value) === true,
           matches: (_value, id) => holders.includes(id),
         }).found,
     );
   const sends = (call: CallEvent): boolean =>
     reachOfCall(program, { unit, call }).calls.some(({ callee }) => callee.library.category === 'http');
-  const direct = passedTo(ids);
-  if (direct.some(sends)) return direct;
+  const direct = passedTo(ids, isOtherPart);
+  const isReturned = ids.some((id) => usesOfValue(unit, id).some((use) => use.as === 'return'));
+  if (!isReturned && direct.some(sends)) return direct;
   // A helper that builds the headers returns them.
   const built = passedTo(callsNamed(unit, [unit.function(writer)?.name ?? []].flat()).map(({ result }) => result));
-  return built.some(sends) ? built : 'any';
+  return built.some(sends) ? [...direct, ...built] : 'any';
 }

@@ -1,5 +1,5 @@
 /** The payload of a call, as far as it is written in the source. */
-import { search } from '../../../link/dataflow/index.ts';
+import { search, sourcesOf } from '../../../link/dataflow/index.ts';
 import { REFERENCE_FIELD } from '../../../link/heuristics/index.ts';
 import { membersAsWritten, operands } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
@@ -54,10 +54,15 @@ function isWantedKey(program: Program, ref: Ref, wanted: (key: string) => boolea
 /** The argument itself, the objects and arrays in it, and what a serialiser such as `JSON.stringify` is passed. */
 export function bodiesOf(program: Program, argument: Ref): readonly Abstract[] {
   const { visited } = search([argument], {
-    next: (ref) => [...partsOf(program.evaluate(ref)), ...argumentsOfProducingCall(ref)],
+    next: (ref) => [...partsOf(program.evaluate(ref)), ...serialisedIn(ref)],
     maxDepth: limits.retries.payload,
   });
   return visited.map((ref) => program.evaluate(ref));
+}
+
+/** What a serialiser is passed, on any path: `body` in `body ? JSON.stringify(body) : undefined`. */
+export function serialisedIn(ref: Ref): readonly Ref[] {
+  return sourcesOf(ref.unit, ref.id, { edges: ['choice', 'merge'] }).ids.flatMap((id) => argumentsOfProducingCall({ ...ref, id }));
 }
 
 /** The arguments of the call that produces the value, if a call does. */

@@ -3,7 +3,7 @@ import { search } from '../../../link/dataflow/index.ts';
 import { BODY_METHOD } from '../../../link/heuristics/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { assignedBefore, type CallRef, type OperationCallee, type Program, type Ref } from '../../../link/values/index.ts';
-import { argumentsOfProducingCall, memberRef, partsOf } from './payload.ts';
+import { memberRef, partsOf, serialisedIn } from './payload.ts';
 
 /** The options in which HTTP clients take a body. */
 const BODY_OPTIONS = ['body', 'data', 'json', 'form'];
@@ -22,7 +22,7 @@ export function topLevelBodies(program: Program, ref: CallRef, callee: Operation
     const options = BODY_OPTIONS.flatMap((option) => fieldsNamed(program, ref, given, option));
     return options.length > 0 || index > 1 ? options : [given];
   });
-  const next = (body: Ref): readonly Ref[] => (program.evaluate(body).is === 'object' ? [] : argumentsOfProducingCall(body));
+  const next = (body: Ref): readonly Ref[] => (program.evaluate(body).is === 'object' ? [] : serialisedIn(body));
   return search(starts, { next, maxDepth: limits.retries.payload }).visited;
 }
 

@@ -1,12 +1,34 @@
 /** `prisma.$transaction([a, b])`: no code runs between its statements, and if one throws, all are rolled back. */
-import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, contains, type CallEvent } from '../../../link/ir/index.ts';
+import { search } from '../../../link/dataflow/index.ts';
+import {
+  argumentId,
+  contains,
+  isBefore,
+  usesOfValue,
+  type CallEvent,
+  type FileUnit,
+  type Use,
+  type ValueId,
+} from '../../../link/ir/index.ts';
 import type { CallRef } from '../../../link/values/index.ts';
 
-/** The batch transaction whose list contains the call, also through a variable. */
+/** The batch transaction whose list contains the call, also through a variable or `push`. */
 export function batchAround({ unit, call }: CallRef): CallEvent | undefined {
-  const lists = (batch: CallEvent): boolean =>
-    contains(batch.span, call.span) ||
-    flowsFrom(unit, argumentId(batch, 0), { edges: ['array', 'choice'], matches: (_, id) => id === call.result }).found;
-  return unit.index.callsNamed.get('$transaction')?.find((batch) => batch.function === call.function && lists(batch));
+  const batches = unit.index.callsNamed.get('$transaction');
+  if (batches === undefined) return undefined;
+  // An awaited statement has already committed.
+  const { visited: holders } = search([call.result], {
+    next: (id) => (unit.value(id)?.kind === 'awaited' ? [] : usesOfValue(unit, id).flatMap((use) => statementHolder(unit, use) ?? [])),
+  });
+  return batches.find((batch) => {
+    if (batch.function === call.function && contains(batch.span, call.span)) return true;
+    return !isBefore(batch, call) && holders.some((id) => id === argumentId(batch, 0));
+  });
+}
+
+/** The value that has an unsent statement after this use. */
+export function statementHolder(unit: FileUnit, use: Use): ValueId | undefined {
+  if (use.as === 'argument') return unit.callName(use.call) === 'push' ? unit.receiverId(use.call) : undefined;
+  if (use.as === 'return') return unit.passedTo(use.function)?.call.result;
+  return use.as === 'same' || use.as === 'element' || use.as === 'spread' ? use.by : undefined;
 }
