@@ -146,7 +146,7 @@ class Describer {
   }
 }
 
-/** Describes every upper-case setting as if it were read from the environment. */
+/** Describes an upper-case setting as if it were read from the environment. */
 class LooseDescriber extends Describer {
   /** The `GET` of `billing.GET(…)` is no setting. */
   #callee: ValueId | undefined;
@@ -165,7 +165,9 @@ class LooseDescriber extends Describer {
   override value(id: ValueId): string {
     const value = id === this.#callee ? undefined : this.#values[id];
     const name = value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
-    return typeof name === 'string' && SETTING_NAME.test(name) ? `process.env.${name}` : super.value(id);
+    // In `billing.BASE_URL`, only the object says which peer is meant.
+    const namesPeer = typeof name === 'string' && SETTING_NAME.test(name) && !ADDRESS_OPTION.test(name.replaceAll('_', ''));
+    return namesPeer ? `process.env.${name}` : super.value(id);
   }
 }
 

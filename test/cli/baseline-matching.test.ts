@@ -139,6 +139,7 @@ describe('the site of a finding', () => {
     ['a setting from another object', ...edit(ENV, '${settings.STOCK_URL}/levels'), []],
     ['an imported setting', ...edit(ENV, '${STOCK_URL}/levels'), []],
     ['another setting', ...edit(ENV, '${settings.BANK_URL}/levels'), [3]],
+    ['the base URL of another peer', ...edit('${settings.stock.BASE_URL}/levels', '${settings.bank.BASE_URL}/levels'), [3]],
     ['another host', ...edit(V1, V2.replace('//a', '//b')), [3]],
     ['another path', ...edit(V1, V2.replace('today', 'history')), [3]],
     ['a host like a version', ...edit('https://v1/today', 'https://v2/today'), [3]],
