@@ -1,7 +1,7 @@
 /** Matches the entries of `triage` to the risks and findings of the analysis. */
 import { whatOf } from '../../rules/shared/advice/message-parts.ts';
 import { assignmentOf, isAssigned } from '../answers/assignment.ts';
-import { citationsOf, missingPlace, whyStale } from '../answers/cited-code.ts';
+import { citationsOf, isLost, missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';
 import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
 import { riskKinds, rulesOfRisk } from '../guidelines/risk-kinds.ts';
@@ -34,6 +34,11 @@ export function reviewTriage(file: AnswersFile, items: readonly ItemReview[], re
     }
     if (entry.service === undefined ? reviewed.isPartial : reviewed.hasPaths) return { ...entry, status: 'out-of-scope' };
     if (ofRisk.length > 0 && whyStale(entry) !== undefined) return { ...entry, ...outcomeOf(entry) };
+    const equal = citationsOf(entry).some(isLost) && findingTarget({ id: entry.recordedIds?.[entry.id] ?? entry.id }, reviewed)?.at;
+    if (equal) {
+      const problem = `${subjectOf(entry)} has lost its line, but equal code is still reported at ${equal.path}:${equal.line}.`;
+      return { ...entry, status: 'orphaned', problem };
+    }
     const title = ofRisk.length === 0 ? finishedTitle(entry, reviewed) : undefined;
     const off = title && ruleTurnedOff(entry, reviewed);
     if (off) return { ...entry, status: 'orphaned', problem: `${subjectOf(entry)} may not be fixed: ${off}.` };
@@ -70,7 +75,7 @@ function selectsPlaces(entry: TriageEntry): boolean {
   return (entry.dismissed ?? entry.risk) !== undefined;
 }
 
-function findingTarget({ id }: TriageEntry, { findings }: Reviewed): TriageTarget | undefined {
+function findingTarget({ id }: Pick<TriageEntry, 'id'>, { findings }: Reviewed): TriageTarget | undefined {
   const finding = findings.find(({ fingerprint }) => namesFingerprint(id, fingerprint));
   if (finding === undefined) return undefined;
   const { severity, location, fingerprint } = finding;

@@ -12,7 +12,7 @@ import { digestLines } from './match-lines.ts';
 import { hull, type TokenRange } from './outline/outline.ts';
 import { redactOther } from './redact-other.ts';
 import { anchorAt, codeAround, hintAt, lineInEdited, lineOf, only, tokensOnLine, visibleTokens, type EditedLines } from './select-code.ts';
-import { citesSubjectOf, keepsLength, startsIn, subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
+import { keepsLength, keepsPosition, startsIn, subjectIdOf, subjectKeyOf, tokensOfSubject, type Subject } from './subject.ts';
 import { citedFor } from './support.ts';
 
 /** The lines of a file without possible secrets, or undefined if it cannot be shown. */
@@ -132,7 +132,7 @@ export class Citations {
     return { ...this.#stale(place, this.#editedLines(place, found.path, found.edited, digest)), ...(change && { change }) };
   }
 
-  /** The hotspot or finding that was cited. If it was edited itself, it must be the only one of its kind on the cited lines. */
+  /** The hotspot or finding that was cited. If it was edited itself, it must have kept its position on the cited lines. */
   findSubject(citation: Citation, subjects: readonly Subject[]): Subject | undefined {
     const digest = parseDigest(citation.digest ?? '');
     if (!digest) return undefined;
@@ -142,8 +142,9 @@ export class Citations {
     const inFile = subjects.filter(({ location }) => location.path === found.path);
     if ('code' in found) return only(inFile.filter((one) => subjectKeyOf(outline, found.code, one) === digest.subjectKey));
     const onLines = inFile.filter((one) => startsIn(outline, found.edited, one));
-    const intact = found.edited.change === 'surroundings' ? onLines.filter((one) => keepsLength(outline, digest, one)) : [];
-    return only(intact) ?? only(onLines.filter((one) => citesSubjectOf(citation, one)));
+    const inPosition = onLines.filter((one) => keepsPosition(outline, found.edited, digest, one));
+    const intact = found.edited.change === 'surroundings' ? inPosition.filter((one) => keepsLength(outline, digest, one)) : [];
+    return only(intact) ?? only(inPosition) ?? onLines.find((one) => subjectIdOf(one.fingerprint) === digest.subjectId);
   }
 
   #find(recorded: string, digest: Digest): Located | undefined {

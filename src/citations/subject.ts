@@ -3,12 +3,15 @@ import type { Citation, QuestionPlace } from '../../checklist/index.ts';
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { hash, parseDigest, type Digest } from './digest.ts';
 import type { Outline, TokenRange } from './outline/outline.ts';
+import { tokensOnLine, visibleTokens } from './select-code.ts';
 
 /** A hotspot or a finding. */
 export type Subject = Pick<Hotspot, 'rule' | 'location' | 'fingerprint'> & Partial<Pick<Hotspot, 'source' | 'findingKind'>>;
 
 const SUBJECT_HASH = 6;
 const MAX_SUBJECT_TOKENS = 5000;
+/** The fewest tokens that another call on the line is taken to have. */
+const CALL_TOKENS = 4;
 
 /** For a place of the checklist page that is no hotspot. Its first token stands for it. */
 export function subjectOfPlace({ id, kind, at: { path, line, column } }: Pick<QuestionPlace, 'id' | 'kind' | 'at'>): Subject {
@@ -34,14 +37,29 @@ function keyOf(
   return hash([findingKind ?? rule, source ?? '', range], SUBJECT_HASH);
 }
 
-/** Whether the place was cited for a subject of this rule and source. The key also hashes the subject's length, so each is tried. */
+/** Whether the place was cited for a subject of this rule and source. */
 export function citesSubjectOf({ digest = '' }: Citation, kind: Pick<Subject, 'rule' | 'source' | 'findingKind'>): boolean {
   const parsed = parseDigest(digest);
-  if (parsed === undefined) return false;
-  const start = parsed.first.token;
-  const longest = Math.min(parsed.length - start, MAX_SUBJECT_TOKENS);
-  for (let length = 1; length <= longest; length += 1) if (keyOf(kind, [start, start + length]) === parsed.subjectKey) return true;
-  return false;
+  return parsed !== undefined && citedEnd(parsed, kind) !== undefined;
+}
+
+/** Where the cited subject ended, if it was of this kind. The key hashes its length, so each is tried. */
+function citedEnd({ first, length, subjectKey }: Digest, kind: Pick<Subject, 'rule' | 'source' | 'findingKind'>): number | undefined {
+  const latest = Math.min(length, first.token + MAX_SUBJECT_TOKENS);
+  for (let end = first.token + 1; end <= latest; end += 1) if (keyOf(kind, [first.token, end]) === subjectKey) return end;
+  return undefined;
+}
+
+/** Whether it has the kind and position of the cited subject. A neighbour ends elsewhere, unless the line has lost a call. */
+export function keepsPosition(outline: Outline, lines: TokenRange, digest: Digest, subject: Subject): boolean {
+  const [own, end] = [tokensOfSubject(outline, subject), citedEnd(digest, subject)];
+  if (own === undefined || end === undefined) return false;
+  const lineEnd = Math.max(lines.end, tokensOnLine(outline, subject.location.end.line)?.end ?? 0);
+  const removed = (digest.lines?.size ?? 0) - visibleTokens(outline, { start: lines.start, end: lineEnd }).length;
+  const tokensAfter = digest.last.token + 1 - end;
+  // Of a subject that ran past its line, we only know that nothing followed it there.
+  const shift = tokensAfter < 0 ? lines.end - own.end : Math.abs(lineEnd - own.end - tokensAfter);
+  return Math.max(removed, shift) < CALL_TOKENS;
 }
 
 export function startsIn(outline: Outline, lines: TokenRange, subject: Subject): boolean {

@@ -154,6 +154,42 @@ describe.each([
   });
 });
 
+const handler = (body: string) =>
+  shop({ 'src/main.js': `import { app, stripe } from './app.js';\napp.post('/pay', async (req, res) => {\n${body}\nres.end();\n});\n` });
+
+describe('a dismissal of one of two calls on a line', () => {
+  const call = (host: string, more = '') => `fetch('https://${host}.acme.dev/today'${more})`;
+  const FIX = ', { signal: AbortSignal.timeout(900) }';
+
+  it.each([
+    ['does not pass to the second', 0, call('a'), call('a', FIX), undefined],
+    ['does not pass to the first', 1, call('b'), call('b', FIX), undefined],
+    ['does not pass to the one that remains', 0, `${call('a')}, `, '', undefined],
+    ['does not pass to the one that is now last', 1, `, ${call('b')}`, '', undefined],
+    ['follows its call when that is wrapped', 1, call('b'), call('b', ", {\ncache: 'reload',\n}"), 1],
+    ['follows its call to the next line', 1, call('b'), `req.check(),\n${call('b')}`, 1],
+    ['follows its call when that gains an option', 0, call('a'), call('a', ", { cache: 'reload' }"), 0],
+  ])('%s', async (_, dismissed, from, to, shown) => {
+    const root = handler(`await Promise.all([${call('a')}, ${call('b')}]);`);
+    await answer(root, (await reviewOf(root)).findings[dismissed].fingerprint, '--dismiss', 'The proxy ends it');
+    edit(root, 'src/main.js', from, to);
+    const { triage, findings } = await reviewOf(root);
+    expect(triage[0].status).toBe(shown === undefined ? 'orphaned' : 'stale');
+    expect(triage[0].target?.fingerprint).toBe(findings[shown]?.fingerprint);
+  });
+});
+
+it('does not call an assigned finding fixed when only its citation is lost', async () => {
+  const call = "await fetch('https://w.acme.dev/x')";
+  const before = `const answerOfPeer = ${call};\nconsole.log(answerOfPeer);`;
+  const root = handler(before);
+  await answer(root, 'src/main.js:3', '--owner', 'Ann');
+  edit(root, 'src/main.js', before, `try {\nif (req.user) res.send(${call});\n} finally { req.done(); }`);
+  const [entry] = (await reviewOf(root)).triage;
+  expect(entry.noLongerFound).toBeUndefined();
+  expect(entry.problem).toContain('equal code is still reported at src/main.js:4');
+});
+
 describe('a bare no', () => {
   const NO = ['--answer', 'no', '--why', 'It happens twice'];
 
