@@ -12,7 +12,7 @@ import { resultValues } from './model/results.ts';
 import { RELEASED_BY_CALLER } from './model/site-fields.ts';
 import { ttlOf } from './primitives/ttl.ts';
 import { clearedHashFields } from './releases/hash-fields.ts';
-import { isCleanUpByWinner, releasesInFile, releaseSite } from './releases/release-sites.ts';
+import { isCleanUpByWinner, isReachedByLoser, releasesInFile, releaseSite } from './releases/release-sites.ts';
 import { checkedFlagLocks } from './rows/checked-flags.ts';
 import { detachedRowReleases } from './rows/detached-releases.ts';
 import { acquisitionAt } from './wrappers/acquisitions.ts';
@@ -43,7 +43,8 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     if (!needsOwnerCheck(program, acquisition, lock)) continue;
     const found = releasesInFile(program, ref, acquisition);
     const neverExpires = lock?.ttl.kind === 'none' && lock.ttl.later !== true;
-    if (neverExpires && found.every((release) => isCleanUpByWinner(ref, release.call))) continue;
+    const isRow = acquisition.primitive.row !== undefined;
+    if (neverExpires && found.every(({ call }) => (isRow ? !isReachedByLoser(program, ref, call) : isCleanUpByWinner(ref, call)))) continue;
     for (const release of found) {
       const site = releaseSite(program, unit, release, acquisition.primitive);
       releases.set(release.call, lock?.purpose === 'leadership' ? { ...site, elects: lock.location } : site);

@@ -7,6 +7,7 @@ import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { LockRelease } from '../../../link/program-facts.ts';
 import { libraryRef, possibleValuesOf, projectCallees, truthOf } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
+import { missStops, sideEffectsAt } from '../../../models/side-effects/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
 import { resultValues } from '../model/results.ts';
 import { acquiredHere, describeCall, READ_THEN_DELETE, type OwnerCheck } from '../model/site-fields.ts';
@@ -53,6 +54,14 @@ export function isUndoByWinner(acquire: CallRef, release: CallEvent): boolean {
 /** Like `isUndoByWinner`, but the release may also be in `finally`. */
 export function isCleanUpByWinner(acquire: CallRef, release: CallEvent): boolean {
   return isUndoByWinner(acquire, release) || (isInFinally(acquire.unit, release) && needsWonLock(acquire, release));
+}
+
+/** Whether the release is seen to run although the store refused the lock's row. */
+export function isReachedByLoser(program: Program, acquire: CallRef, release: CallEvent): boolean {
+  if (release.function !== acquire.call.function) return false;
+  return sideEffectsAt(program, acquire).some(
+    (effect) => missStops(program, { effect, hops: [] }, [{ ...acquire, call: release }]) === 'no',
+  );
 }
 
 function needsWonLock({ unit, call: acquire }: CallRef, release: CallEvent): boolean {
