@@ -27,7 +27,7 @@ const connect = [
   { is: 'client', returns: 'dataSource', keeps: 'connections', options: [0], deadline: 'mysql', url, when: { option: 'type', oneOf: mysql } },
   { is: 'client', returns: 'dataSource', keeps: 'connections', options: [0], deadline: 'query', url },
 ] as const;
-const save = { ...change, hooks: 'save' } as const;
+const save = { ...call, effect: 'unknown', hooks: 'save' } as const;
 const remove = { ...erase, hooks: 'remove' } as const;
 const softRemove = { ...erase, hooks: 'softRemove' } as const;
 const recover = { ...erase, hooks: 'recover' } as const;
@@ -130,10 +130,10 @@ export default {
         createQueryBuilder: builder, createQueryRunner: { is: 'value', returns: 'queryRunner' }, createEntityManager: manager, manager: { kind: 'manager' },
       },
     },
-    repository: { pooled: 'unknown', arguments: { filterFirst: findersBy }, members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
+    repository: { pooled: 'unknown', arguments: { filterFirst: findersBy, savesPlainRows: true }, members: { ...rows, manager: { kind: 'manager' }, extend: repository } },
     manager: {
       pooled: 'unknown',
-      arguments: { entityFirst: true, filterFirst: findersBy },
+      arguments: { entityFirst: true, filterFirst: findersBy, savesPlainRows: true },
       members: {
         // The entity comes first.
         ...rows, update: { ...call, effect: { update: 2 } }, transaction, getRepository: repository, getTreeRepository: repository, getCustomRepository: repository, withRepository: repository,

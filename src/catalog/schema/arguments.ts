@@ -2,6 +2,8 @@
 export interface ArgumentFacts {
   /** The entity's class or name may come before the other arguments. */
   readonly entityFirst?: true;
+  /** `save` also takes a plain object, and inserts it unless it has a primary key. */
+  readonly savesPlainRows?: true;
   /** The read methods that take the filter directly, without a `where` key: `findBy({ id })`. */
   readonly filterFirst?: readonly string[];
   /** The read methods whose filter must contain a unique key. */
