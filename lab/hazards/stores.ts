@@ -26,6 +26,7 @@ interface MongoClient {
       readonly findOne: () => Promise<Readonly<Record<string, unknown>> | null>;
       readonly insertOne: (document: object) => Promise<unknown>;
       readonly updateMany: (filter: object, update: object) => Promise<unknown>;
+      readonly countDocuments: () => Promise<number>;
       readonly deleteMany: () => Promise<unknown>;
     };
   };

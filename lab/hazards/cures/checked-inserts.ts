@@ -1,5 +1,5 @@
 /** A holder checks a capacity or a slot and then inserts, and its lease expires after each step in turn. */
-import { crash, expire, once, overlap } from './faults.ts';
+import { crash, expire, once, overlap, pauses, unlessBlocked } from './faults.ts';
 import type { CureScenario, Trial } from './scenario.ts';
 
 const TABLES = `
@@ -21,6 +21,21 @@ const honest = (...requests: readonly number[]): Trial =>
     for (const [index, request] of requests.entries()) await a.call(['ada', request, String(index)]);
   });
 
+/** A books the slot at 10 and pauses after each step in turn, while B books its own. */
+const duringPause = (starts: number, correct: string): Trial => ({
+  correct: [correct],
+  async run(context) {
+    for await (const late of pauses(context, ['ada', 10])) {
+      await expire(context);
+      const next = context.b.call(['ada', starts]);
+      await unlessBlocked(context, next);
+      const [isDone] = await Promise.all([late.finish(), next]);
+      if (!isDone) await context.a.call(['ada', 10]);
+      await context.record();
+    }
+  },
+});
+
 export const checkedInserts: Readonly<Record<string, CureScenario>> = {
   'checked-insert': {
     ...counting('places'),
@@ -35,11 +50,25 @@ export const checkedInserts: Readonly<Record<string, CureScenario>> = {
   'checked-slot': {
     ...counting('slots'),
     flawed: ['unguarded', 'uniqueStart'],
-    advised: ['exclusion', 'rowLock'],
+    advised: ['exclusion', 'rowLock', 'parentVersion'],
     trials: {
       overlap: overlap(['ada', 10], ['ada', 11], '1', expire),
       'same slot': overlap(['ada', 10], ['ada', 10], '1', expire),
       'honest requests': honest(0, 0, 2, 3, 4),
     },
+  },
+  'checked-slot-mongodb': {
+    rule: 'require-fencing',
+    async prepare({ mongodb }) {
+      const db = mongodb.db();
+      // Two transactions that each create the collection would conflict.
+      await db.collection('slots').insertOne({});
+      await Promise.all(['slots', 'owners'].map((name) => db.collection(name).deleteMany()));
+      await db.collection('owners').insertOne({ _id: 'ada', active: true });
+    },
+    observed: { label: 'Documents', read: ({ mongodb }) => mongodb.db().collection('slots').countDocuments() },
+    flawed: ['transactionOnly', 'uniqueStart', 'parentRead', 'unchangedParent', 'checkWithoutSession'],
+    advised: ['counterFirst', 'counterLast'],
+    trials: { overlap: duringPause(11, '1'), 'separate slots': duringPause(20, '2'), 'honest requests': honest(0, 0, 2, 3, 4) },
   },
 };

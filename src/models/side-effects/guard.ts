@@ -35,6 +35,7 @@ export function guardOf(program: Program, access: Access): WriteGuard {
   if (byTransaction === 'yes') return 'row-lock';
   if (byTransaction === 'maybe' || byKey === 'maybe') return 'unknown';
   if (repeated === 'write' && statement.item === undefined && !isRowStore(program, ref, callee)) return idempotencyGuard(program, access);
+  if (operation === 'increment' && hasUnreadCondition(program, access)) return 'unknown';
   return operation === 'overwrite' && mayHideCondition(program, access) ? 'unknown' : byCondition;
 }
 

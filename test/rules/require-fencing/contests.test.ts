@@ -4,10 +4,24 @@ import { findingsOf, runCase } from '../../support/run-case.ts';
 
 it.each([
   ['checked-insert', { unguarded: 'breaks', operationId: 'unknown', repeatableRead: 'unknown', rowLock: 'holds', serializable: 'holds' }],
-  ['checked-slot', { unguarded: 'breaks', uniqueStart: 'unknown', exclusion: 'unknown', rowLock: 'holds' }],
+  ['checked-slot', { unguarded: 'breaks', uniqueStart: 'unknown', exclusion: 'unknown', rowLock: 'holds', parentVersion: 'holds' }],
+  [
+    'checked-slot-mongodb',
+    {
+      transactionOnly: 'breaks',
+      uniqueStart: 'unknown',
+      parentRead: 'breaks',
+      unchangedParent: 'unknown',
+      checkWithoutSession: 'unknown',
+      counterFirst: 'holds',
+      counterLast: 'holds',
+    },
+  ],
 ])('passes no variant of %s that fails in the lab', async (id, verdicts) => {
-  const { judgements } = await runCase({ rule: 'require-fencing', files: sourcesOf(id, ['unguarded']), marks: [] });
-  const text = sourcesOf(id, ['unguarded']).get(`cures/${id}.ts`) ?? '';
+  const files = new Map(sourcesOf(id, ['unguarded']));
+  // The catalog does not list this call, which would hide the difference between a pass and a doubt.
+  const text = files.get(`cures/${id}.ts`)?.replaceAll('await session.endSession();', '') ?? '';
+  const { judgements } = await runCase({ rule: 'require-fencing', files: files.set(`cures/${id}.ts`, text), marks: [] });
   const leases = judgements.filter(({ location }) => text.startsWith('withLock', location.start.offset));
   expect(leases.map(({ verdict }) => verdict)).toEqual(Object.values(verdicts));
 });
@@ -34,7 +48,11 @@ it.each([
 
 it.each([
   [`if ((await pool.query('SELECT 1 FROM notes WHERE owner = $1', [id])).rowCount < 3) ${NOTE}`, 'FOR UPDATE'],
-  ['if ((await places.countDocuments({ tour: id })) < 3) await places.insertOne({ tour: id });', 'cover what was checked'],
+  ['if ((await places.countDocuments({ tour: id })) < 3) await places.insertOne({ tour: id });', '`$inc`'],
+  [
+    "const db = require('knex')(settings); if (!(await db('hires').where('ends', '>', id).first())) await db('hires').insert({ van: id });",
+    "parent record's version",
+  ],
 ])('advises a row lock only in SQL: %s', async (work, advice) => {
   expect(await check(underLock(work))).toMatchObject([{ fix: expect.stringContaining(advice) as unknown }]);
 });

@@ -9,7 +9,7 @@ import { argumentsAt } from '../statements/callback-uses.ts';
 import { earlierReadOf, readBehind } from '../statements/earlier-read.ts';
 import { areDisjointKeys, keyText } from '../statements/key-text.ts';
 import type { Access } from '../statements/operation.ts';
-import { recordKeysOf } from '../statements/selectors.ts';
+import { namesTableOf, recordKeysOf, tableNameOf } from '../statements/selectors.ts';
 import { connectionOf, runsOn, type Certainty } from './connections.ts';
 import type { HeldQuery } from './held.ts';
 import { knownCallPath, type Hold } from './hold-order.ts';
@@ -52,7 +52,12 @@ export function isProtectedByTransaction(program: Program, write: Access): Certa
   const reads = readsOfSavedDocument(program, write);
   if (reads.length > 0) return allOf(...reads.map(protectsFrom));
   const earlier = earlierReadOf(program, write);
-  return protectsFrom(typeof earlier === 'object' ? earlier : write);
+  if (typeof earlier !== 'object') return protectsFrom(write);
+  const answer = protectsFrom(earlier);
+  // In `desk.update({ visitId: visit.id })`, the desk may be locked although the visit is not.
+  const id = write.ref.unit.receiverId(write.ref.call);
+  const loaded = answer === 'no' && id !== undefined ? readBehind(program, write, { ...write.ref, id }) : undefined;
+  return typeof loaded === 'object' && !namesTableOf(tableNameOf(loaded), earlier) ? allOf('maybe', protectsFrom(loaded)) : answer;
 }
 
 /** `loan.save({ session })` stores no argument. Its data comes from the reads behind the document and the fields that were assigned. */

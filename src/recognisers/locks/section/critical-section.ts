@@ -28,6 +28,7 @@ import { durationOfFunction, durationUntil } from './duration.ts';
 import { mayBeThrottle } from './throttles.ts';
 import { newVisit, type Visit } from './visit-state.ts';
 import { visitCalls, visitFunction } from './visit.ts';
+import { effectsAfterConflicts } from './write-conflicts.ts';
 
 export function criticalSection(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
   const section = sectionOf(program, ref, acquisition, (visit) => withInnerLocks(visit, ref));
@@ -37,8 +38,6 @@ export function criticalSection(program: Program, ref: CallRef, acquisition: Acq
 }
 
 type EffectsOf = (visit: Visit) => readonly SectionEffect[];
-
-const allEffects: EffectsOf = ({ effects }) => [...effects.values()];
 
 function sectionOf(program: Program, ref: CallRef, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
   const { callback } = acquisition;
@@ -57,7 +56,7 @@ function withInnerLocks(visit: Visit, outer: CallRef): readonly SectionEffect[] 
     visit.unfencedWrites.length === 0
       ? []
       : visit.lockCalls.filter((ref) => !isSameLock(ref)).flatMap((ref) => writesUnder(visit.program, ref));
-  return allEffects(visit).map((effect) => {
+  return effectsAfterConflicts(visit).map((effect) => {
     const isSame = ({ location, hops = 0, late, fence }: SectionEffect): boolean =>
       locationKey(location) === locationKey(effect.location) && hops <= (effect.hops ?? 0) && late === effect.late && fence === 'none';
     return inner.some(isSame) ? { ...effect, underInnerLock: true } : effect;
@@ -69,7 +68,7 @@ const writesUnder = defineCallQuery((program: Program, ref: CallRef): readonly S
   const acquisition = acquisitionAt(program, ref);
   if (acquisition === undefined || (acquisition.callback === undefined && releasesInFunction(program, ref, acquisition).length === 0))
     return [];
-  return sectionOf(program, ref, acquisition, allEffects).effects;
+  return sectionOf(program, ref, acquisition, effectsAfterConflicts).effects;
 });
 
 /** The function around the call counts only if it runs the section. `getRouter` merely stores a locked handler. */
@@ -108,7 +107,12 @@ function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acq
 }
 
 /** The section ends at the last release, or else at the end of the function. */
-export function sectionUntilRelease(program: Program, ref: CallRef, acquisition: Acquisition, effectsOf = allEffects): CriticalSection {
+export function sectionUntilRelease(
+  program: Program,
+  ref: CallRef,
+  acquisition: Acquisition,
+  effectsOf = effectsAfterConflicts,
+): CriticalSection {
   const { unit, call: acquire, frame } = ref;
   const { primitive, via } = acquisition;
   const releases = releasesInFunction(program, ref, acquisition);

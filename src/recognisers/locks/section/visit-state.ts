@@ -17,6 +17,10 @@ export interface Visit {
   /** The writes so far, by location. */
   readonly effects: Map<string, SectionEffect>;
   readonly reads: SideEffect[];
+  /** Every write, also those that only issue a token. */
+  readonly writes: SideEffect[];
+  /** The inserts in MongoDB transactions, each with the earlier reads of its collection. */
+  readonly insertsNeedingConflict: { readonly insert: SideEffect; readonly checks: readonly SideEffect[] }[];
   /** The first read, if it locks a row that the key of the lease determines. */
   rowLock?: SideEffect;
   /** The writes that acquire the lock, and the writes since. They may set a value that later writes test. */
@@ -77,6 +81,8 @@ export function newVisit(program: Program, acquisition: Acquisition): Visit {
     primitive,
     effects: new Map(),
     reads: [],
+    writes: [],
+    insertsNeedingConflict: [],
     tokenKeys: [],
     unfencedWrites: [],
     writesBeforeBegin: new Map(),
