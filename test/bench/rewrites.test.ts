@@ -39,6 +39,10 @@ async function all(ids: number[]) {
   }
   tell(withoutComments('SELECT id FROM orders'));
   if (ids.length !== 1) tell('several');
+  for (const reply of [null, { ok: false }, { ok: true }]) {
+    if (!reply || !reply.ok) tell('refused');
+    if (reply && reply.ok) tell('accepted');
+  }
   let left = 2;
   while (left > 0) {
     left--;

@@ -32,7 +32,26 @@ export const conditions: readonly Rewrite[] = [
       ];
     },
   },
+  {
+    id: 'optional-chain',
+    example: 'if (!a || !a.b) → if (!a?.b); if (a && a.b), if (a.b) → if (a?.b)',
+    edits: (node) => (ts.isIfStatement(node) ? optionalChains(node.expression) : undefined),
+  },
 ];
+
+function optionalChains(test: ts.Expression): readonly Edit[] {
+  const guarded = /^(?:!(\w+) \|\| !\1|(\w+) && \2)(?:\.\w+)+$/;
+  if (ts.isBinaryExpression(test)) {
+    if (guarded.test(test.getText())) return [replace(test, test.right.getText().replace('.', '?.'))];
+    const isAssignment = test.operatorToken.kind >= K.FirstAssignment && test.operatorToken.kind <= K.LastAssignment;
+    return isAssignment ? [] : [test.left, test.right].flatMap(optionalChains);
+  }
+  if (ts.isPrefixUnaryExpression(test)) return test.operator === K.ExclamationToken ? optionalChains(test.operand) : [];
+  if (ts.isParenthesizedExpression(test) || ts.isCallExpression(test)) return optionalChains(test.expression);
+  if (!ts.isPropertyAccessExpression(test) || test.questionDotToken !== undefined) return [];
+  if (!ts.isIdentifier(test.expression)) return optionalChains(test.expression);
+  return [between(test, test.expression.end, test.name.getStart(), '?.')];
+}
 
 function wrapTest(node: ts.Node, opening: string, closing: string): readonly Edit[] | undefined {
   return ts.isIfStatement(node) ? [before(node.expression, opening), after(node.expression, closing)] : undefined;

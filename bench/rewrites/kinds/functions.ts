@@ -1,6 +1,6 @@
 import ts from 'typescript';
-import { after, atEnd, atStart, before, between, replace, type Rewrite } from '../rewrite.ts';
-import { functionAround, holds, isAsync, isAsyncBody, isJump, isNamed, mentions } from '../shapes.ts';
+import { after, atEnd, atStart, before, between, exchange, replace, type Rewrite } from '../rewrite.ts';
+import { awaitedCall, functionAround, holds, isAsync, isAsyncBody, isJump, isNamed, mentions } from '../shapes.ts';
 
 const K = ts.SyntaxKind;
 
@@ -126,6 +126,17 @@ export const functions: readonly Rewrite[] = [
       return [atStart(node.tryBlock, ` const ${name} = async () => {`), atEnd(node.tryBlock, `}; await ${name}(); `)];
     },
   },
+  {
+    id: 'local-function',
+    example: '{ A; await b(); } → { const f = async () => { await b(); }; A; await f(); }',
+    edits(node, fresh) {
+      if (!ts.isBlock(node) || hasDirective(node)) return undefined;
+      const moved = node.statements.findLast((one) => ts.isExpressionStatement(one) && awaitedCall(one.expression) !== undefined);
+      if (moved === undefined || holds(moved, isJump) || writesName(moved)) return undefined;
+      const name = fresh();
+      return [atStart(node, ` const ${name} = async () => { ${moved.getText()} };`), exchange(moved, `await ${name}();`)];
+    },
+  },
 ];
 
 function isLikeArrow(node: ts.FunctionDeclaration): boolean {
@@ -155,9 +166,9 @@ function isHandler(node: ts.Node): boolean {
 }
 
 /** Nobody moves into a function of its own what sets the variables around it. */
-function writesName(block: ts.Block): boolean {
+function writesName(statement: ts.Statement): boolean {
   return holds(
-    block,
+    statement,
     (one) =>
       (ts.isBinaryExpression(one) && one.operatorToken.kind >= K.FirstAssignment && one.operatorToken.kind <= K.LastAssignment) ||
       ts.isPostfixUnaryExpression(one),
