@@ -1,7 +1,14 @@
 /** What a call does with a failure: promise methods, lists, callbacks and the project's helpers. */
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { LIST_METHOD, LOG_METHOD } from '../../../link/heuristics/index.ts';
-import { argumentId, argumentIds, contains, functionAndParents, functionLiteral, isPromiseClass } from '../../../link/ir/index.ts';
+import {
+  argumentId,
+  argumentIds,
+  contains,
+  functionAndParents,
+  functionLiteral,
+  isPromiseClass,
+} from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery, limits } from '../../../link/query/index.ts';
 import { argument, calleeOf, callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
@@ -9,7 +16,7 @@ import { registersCallback } from '../../../models/calls/index.ts';
 import { isNoop, isPartOfLogging } from './logging.ts';
 import { ANY_ERROR, completionOf, EMPTY_LIST, ERROR, isPending, join, promiseOf, REJECTED, UNDEFINED, UNKNOWN } from './model.ts';
 import type { Completion, FailureFlow, FailureHandler, Known, Scope } from './model.ts';
-import { elementOf, listExtendedBy, truthOf } from './state.ts';
+import { elementOf, isNullish, listExtendedBy, truthOf } from './state.ts';
 import { FailureWalker, type Exits } from './walker.ts';
 
 interface Visit {
@@ -37,6 +44,10 @@ export function createWalker(program: Program, scope: Scope, depth: number): Fai
 
 function visitCall(visit: Visit): Exits {
   const { program, walker, unit, call } = visit;
+  if (call.optional && isNullish(walker.state.carriedBy(call.callee))) {
+    walker.state.set(call.result, UNDEFINED);
+    return ['next'];
+  }
   const receiver = walker.state.carriedBy(unit.receiverId(call));
   const given = argumentIds(call).map((id) => walker.state.carriedBy(id));
   if (!walker.mode.isReaction && [receiver, ...given].every((value) => value === undefined)) {

@@ -103,8 +103,10 @@ export class FailureState {
         return fromTruth(this.#compare(value, evaluate));
       case 'choice':
         return choose(value, evaluate);
-      case 'member':
-        return memberOf(evaluate(value.object), value.property);
+      case 'member': {
+        const object = evaluate(value.object);
+        return isNullish(object) && isInOptionalChain(this.#unit, value) ? UNDEFINED : memberOf(object, value.property);
+      }
       case 'element':
         return elementOf(evaluate(value.of));
       case 'array': {
@@ -145,6 +147,7 @@ export class FailureState {
 
     const wantsEqual = operator.startsWith('=');
     if (subject.is === 'constant') {
+      if (subject.isFallback === true && typeof other.value === 'string') return undefined;
       const areEqual = operator.length === 2 ? (subject.value ?? null) === (other.value ?? null) : subject.value === other.value;
       return areEqual === wantsEqual;
     }
@@ -167,6 +170,17 @@ export function elementOf(list: Known): Known {
   return list.is === 'list' ? list.element : UNKNOWN;
 }
 
+export function isNullish(value: Known | undefined): boolean {
+  return value?.is === 'constant' && (value.value ?? null) === null;
+}
+
+/** `reply?.data` and the members after it, as in `reply?.data.status`. */
+function isInOptionalChain(unit: FileUnit, value: Value | undefined): boolean {
+  let link = value;
+  while (link?.kind === 'member' && !link.optional) link = unit.value(link.object);
+  return link?.kind === 'member' || (link?.kind === 'result' && unit.call(link.call)?.optional === true);
+}
+
 function memberOf(object: Known, property: string | ValueId): Known {
   if (object.is === 'empty-list' && property === 'length') return { is: 'constant', value: 0 };
   return typeof property === 'string' ? (fieldOf(object, property) ?? UNKNOWN) : elementOf(object);
@@ -185,10 +199,11 @@ function choose({ operator, test, options }: Extract<Value, { kind: 'choice' }>,
   // The call has run, so the option that holds its promise was taken.
   const pending = [left, right].find(isPending);
   if (pending !== undefined) return pending;
-  if (operator === '??') return left.is === 'constant' && (left.value ?? null) === null ? right : left;
+  if (operator === '??') return isNullish(left) ? right : left;
   const truth = truthOf(test === undefined ? left : evaluate(test));
   const selectsLeft = operator !== '&&';
   if (truth !== undefined) return truth === selectsLeft ? left : right;
   // `unknown && false` is falsy, and `unknown || true` is truthy.
-  return operator !== '?:' && truthOf(right) === selectsLeft ? right : UNKNOWN;
+  if (operator === '?:' || truthOf(right) !== selectsLeft) return UNKNOWN;
+  return right.is === 'constant' && typeof right.value === 'string' ? { ...right, isFallback: true } : right;
 }
