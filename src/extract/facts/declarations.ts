@@ -18,7 +18,7 @@ export interface FunctionFacts {
   readonly returnType?: TypeFacts;
   readonly decorators: readonly ValueId[];
   readonly body: Block;
-  /** The text of the comments that explain a short anonymous callback: see `remarks.ts`. */
+  /** The text of the comments that explain a short anonymous or local callback: see `remarks.ts`. */
   readonly remark?: string;
   readonly span: Span;
   /** The span of the name, or of the first token if the function is anonymous. */

@@ -45,8 +45,8 @@ export function addFunction(walk: Walk, node: BodyNode, origin: FunctionDescript
     nameSpan: nameSpanOf(walk, declaration, span),
     value,
   };
-  if (name === undefined) noteRemark(walk, node, facts);
-  else facts.name = name;
+  if (name === undefined || walk.owner.id !== 0) noteRemark(walk, node, facts);
+  if (name !== undefined) facts.name = name;
   if (origin.member && self.class !== undefined) {
     facts.class = self.class;
     facts.static = self.static;
@@ -57,7 +57,7 @@ export function addFunction(walk: Walk, node: BodyNode, origin: FunctionDescript
   return value;
 }
 
-/** An anonymous callback may be an error handler, so its comments are recorded. */
+/** An anonymous or local callback may be an error handler, so its comments are recorded. */
 function noteRemark(walk: Walk, node: BodyNode, facts: FunctionBuilder): void {
   if (node.kind !== ArrowFunction && node.kind !== FunctionExpression) return;
   const remark = callbackRemark(walk.text, node, walk.statement);

@@ -15,6 +15,8 @@ export interface Handler {
   readonly fn: FunctionFacts;
   /** The code that produces the result on success: the `try` block, or the callbacks of `.then`. */
   readonly success: Block;
+  /** The `try` block as written, if `success` has the statements of local functions in place of their calls. */
+  readonly tryBlock?: Block;
   /** True for a callback such as `.catch(() => …)`, false for a `catch` clause. */
   readonly isCallback: boolean;
   /** The values that a failure affects: those that the `try` block assigns, or the promise that `.catch` returns. */

@@ -1,6 +1,6 @@
 /** Builds the site of a handler: classifies it, then applies the exemptions if it swallows the error. */
 import { LOG_MESSAGE, LOGGING_FUNCTION } from '../../link/heuristics/index.ts';
-import { functionAndParents, locate, type Span } from '../../link/ir/index.ts';
+import { callsInBlock, functionAndParents, locate, withLocalBodies, type Span } from '../../link/ir/index.ts';
 import type { RemoteErrorHandler } from '../../link/program-facts.ts';
 import { calleeText, effectOf, libraryRef, type CallRef, type Program } from '../../link/values/index.ts';
 import { reachOfCall, type ReachedCall } from '../../models/calls/index.ts';
@@ -54,7 +54,15 @@ function isInLogger(program: Program, { unit, fn, remoteCalls }: Handler): boole
   return isNamedSo && remoteCalls.some(({ ref, callee }) => effectOf(program, ref, callee) !== 'read');
 }
 
-function outcomeWithExemptions(program: Program, handler: Handler, failures: Failures): Outcome {
+/** The handler as if the local functions that its `try` block awaits were written there. */
+function withLocalCode(handler: Handler): Handler {
+  const success = withLocalBodies(handler.unit, handler.success);
+  const isUnchanged = handler.isCallback || success.every((node, index) => node === handler.success[index]);
+  return isUnchanged ? handler : { ...handler, success, tryBlock: handler.success, guardedCalls: callsInBlock(success) };
+}
+
+function outcomeWithExemptions(program: Program, written: Handler, failures: Failures): Outcome {
+  const handler = withLocalCode(written);
   const classified = classifyHandler(program, handler);
   const passesFailure = ['rethrown', 'reported', 'passed-on'].includes(classified.outcome);
   const result = (passesFailure ? outcomeIfIneffective(program, handler) : undefined) ?? classified;
@@ -62,6 +70,8 @@ function outcomeWithExemptions(program: Program, handler: Handler, failures: Fai
   if (isReportedByLaterTest(program, handler) || followsLoggedAttempt(program, handler)) return { outcome: 'logged' };
   if (handler.remoteCalls.every((call) => isLoggedByInterceptor(program, call))) return { outcome: 'logged' };
   if (isCalledOnlyOnFailure(program, handler)) return { outcome: 'cleanup' };
+  // The name of a local function, such as `sendHeartbeat`, may be the only sign of intent.
+  const views = [...new Set([handler, written])];
   const isInDoubt = failures.hasDomainErrors || failures.loggedBeforeRethrow || failures.isGuess;
-  return isInDoubt || mayBeIntended(program, handler, result.gives) ? { outcome: 'unknown' } : result;
+  return isInDoubt || views.some((view) => mayBeIntended(program, view, result.gives)) ? { outcome: 'unknown' } : result;
 }

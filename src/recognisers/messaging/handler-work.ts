@@ -5,15 +5,16 @@ import { REPORTS_PROGRESS, WAITS_WITHOUT_WORK } from '../../link/heuristics/inde
 import {
   alwaysLeaves,
   argumentId,
+  callsUpTo,
   cannotFollow,
   enclosing,
-  enclosingCallbackCalls,
   functionBody,
   isBefore,
   isInCatch,
   isUsedAsPromise,
   nodesIn,
   parameterIds,
+  withoutLocalBodies,
 } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import { calleeOf, calleeText, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
@@ -27,7 +28,7 @@ import { isDiscarded } from './promise-use.ts';
 /** Calls with a remote side effect, and awaited calls of other code that is given the message. */
 export function workIn(program: Program, { unit, function: id, frame }: FunctionValue): readonly CallRef[] {
   const message = new Mentions(unit, parameterIds(unit, id), undefined);
-  return callsRunNow(unit, id)
+  const work = callsRunNow(unit, id)
     .map((call) => ({ unit, call, frame }))
     .filter((ref) => {
       const { call } = ref;
@@ -36,6 +37,7 @@ export function workIn(program: Program, { unit, function: id, frame }: Function
       if (outgoing.length > 0) return outgoing.some((one) => hasSideEffect(program, one));
       return mayBeUnresolvedWork(program, ref) && call.arguments.some(({ value }) => message.in(value));
     });
+  return withoutLocalBodies(work);
 }
 
 /** Whether a call with no known remote call behind it is awaited, and is no log, pause or progress report. */
@@ -55,10 +57,10 @@ export function hasSideEffect(program: Program, { ref, callee }: Outgoing): bool
   return sideEffectOf(program, ref, callee).operation !== 'read';
 }
 
-/** Whether one run of the function can make both calls, in this order. A callback counts where it is passed. */
+/** Whether one run of the function can make both calls, in this order. A nested function counts where it is passed or called. */
 export function precedes(unit: FileUnit, first: CallEvent, second: CallEvent): boolean {
-  if (!isBefore(first, second)) return false;
   const [before, after] = [hostIn(unit, first, second), hostIn(unit, second, first)];
+  if (!isBefore(before, after)) return false;
   if (before.function !== after.function) return true;
   const jumpsPast = enclosing(unit, before).some(({ region, block }) => {
     return region.kind !== 'switch' && region.kind !== 'loop' && isBefore(region, after) && block.some(alwaysLeaves);
@@ -67,7 +69,7 @@ export function precedes(unit: FileUnit, first: CallEvent, second: CallEvent): b
 }
 
 function hostIn(unit: FileUnit, call: CallEvent, other: CallEvent): CallEvent {
-  return enclosingCallbackCalls(unit, call, other.function).find((host) => host.function === other.function) ?? call;
+  return callsUpTo(unit, call, other.function).find((host) => host.function === other.function) ?? call;
 }
 
 /** Discarded although it could be awaited, which a synchronous publish cannot. */

@@ -1,7 +1,7 @@
 /** Whether a message can be acknowledged although its work has failed, in the handler or in the functions that it delegates to. */
 import { factsOf } from '../../link/callgraph/index.ts';
 import { ITERATES_CALLBACK, MESSAGE_TYPE } from '../../link/heuristics/index.ts';
-import { contains, enclosing, enclosingCallbackCalls, equalitiesOf, isInFinally, locate } from '../../link/ir/index.ts';
+import { contains, enclosing, enclosingCallbackCalls, equalitiesOf, isInFinally, localFunctionOf, locate } from '../../link/ir/index.ts';
 import type { FileUnit, Node } from '../../link/ir/index.ts';
 import { limits } from '../../link/query/index.ts';
 import { calleeOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
@@ -121,11 +121,13 @@ function delegated(program: Program, fn: FunctionValue, ref: CallRef, context: C
   const target =
     callee.is === 'function' ? { ...callee.fn, frame: program.frame(callee.fn, ref) } : functionsRunBy(program, ref, callee)[0];
   if (target === undefined) return afterWork;
+  const isLocal = localFunctionOf(ref.unit, ref.call) !== undefined;
+  const takesArguments = ref.call.arguments.length > 0 && factsOf(target)?.parameters.length !== 0;
   const timed = timingIn(program, target, {
     ...context,
     callers: [...context.callers, ref],
-    isBatch: false,
-    hasPayload: context.hasPayload && ref.call.arguments.length > 0 && factsOf(target)?.parameters.length !== 0,
+    isBatch: context.isBatch && isLocal && !isPerItem(fn, ref),
+    hasPayload: context.hasPayload && (isLocal || takesArguments),
   });
   return isLoss(timed) && !context.isBatch && isPerItem(fn, ref) ? continuesAfterItem : timed;
 }

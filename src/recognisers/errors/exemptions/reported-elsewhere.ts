@@ -21,8 +21,8 @@ export function isReportedByLaterTest(program: Program, { unit, fn, results }: H
 }
 
 /** `try { return await primary(); } catch (error) { log(error); } try { return await backup(); } catch {}`: the second handler. */
-export function followsLoggedAttempt(program: Program, { unit, fn: { body }, success }: Handler): boolean {
-  const previous = body[body.findIndex((node) => node.kind === 'try' && node.block === success) - 1];
+export function followsLoggedAttempt(program: Program, { unit, fn: { body }, success, tryBlock = success }: Handler): boolean {
+  const previous = body[body.findIndex((node) => node.kind === 'try' && node.block === tryBlock) - 1];
   if (previous?.kind !== 'try' || previous.catch === undefined) return false;
   const { body: block, parameter: error } = previous.catch;
   return (usesError(unit, error, nodesIn(block)) || containsLog(program, unit, block)) && exitsOf(block, ['return', 'throw']).length === 0;

@@ -8,6 +8,7 @@ import {
   functionAndParents,
   functionLiteral,
   isPromiseClass,
+  runsOnlyAt,
 } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts } from '../../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery, limits } from '../../../link/query/index.ts';
@@ -241,7 +242,7 @@ function wrapped(visit: Visit, pending: Known): Known {
 function inlineCallbacks({ unit, call }: Visit): readonly FunctionFacts[] {
   return argumentIds(call)
     .flatMap((id) => functionLiteral(unit, id) ?? [])
-    .filter(({ span }) => contains(call.span, span));
+    .filter(({ id }) => runsOnlyAt(unit, id, call));
 }
 
 function enterHelper({ program, walker, call, depth }: Visit, helper: FunctionValue, given: Arguments): FailureFlow | undefined {

@@ -91,7 +91,7 @@ function outcomeOfReturns(program: Program, handler: Handler): Outcome {
 function outcomeOfFallThrough(program: Program, handler: Handler): Outcome {
   const { fn, success, block, isCallback } = handler;
   if (isCallback) return { outcome: 'dropped' };
-  if (isFollowedByThrow(program, handler.unit, success)) return { outcome: 'rethrown' };
+  if (isFollowedByThrow(program, handler.unit, handler.tryBlock ?? success)) return { outcome: 'rethrown' };
   const emptyDefault = outcomeOfEmptyDefault(program, handler);
   if (emptyDefault !== undefined) return emptyDefault;
   if (returnsFailureDefault(program, handler)) return { outcome: 'distinguishable' };

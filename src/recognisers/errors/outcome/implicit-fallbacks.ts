@@ -3,7 +3,6 @@ import { foldOperands } from '../../../link/dataflow/index.ts';
 import { RESOLVE_PARAMETER } from '../../../link/heuristics/index.ts';
 import {
   argumentId,
-  blockContains,
   callsInBlock,
   contains,
   EXPRESSION,
@@ -86,8 +85,7 @@ export function defaultReplacedOnlyInTry(handler: Handler): ValueId | undefined 
   if (returned === undefined) return undefined;
   const variable = handler.unit.value(returned);
   // A reassigned variable is a `merge` of its values. Any other value counts only as a collection that the `try` block fills.
-  if (variable?.kind !== 'merge')
-    return insertionsInto(handler, returned).some(({ span }) => blockContains(handler.success, span)) ? returned : undefined;
+  if (variable?.kind !== 'merge') return insertionsInto(handler, returned).some((call) => isInTry(handler, call)) ? returned : undefined;
   const assignedElsewhere = variable.values.filter((value) => !handler.results.has(value));
   return assignedElsewhere.length === 1 && variable.values.length > 1 ? assignedElsewhere[0] : undefined;
 }
@@ -109,7 +107,11 @@ function valueReturnedAfter(handler: Handler): ValueId | undefined {
 
 /** A collection that also gets elements outside the `try` block is not empty after a failure. */
 export function isFilledOutsideTry(handler: Handler, collection: ValueId): boolean {
-  return insertionsInto(handler, collection).some(({ span }) => !blockContains(handler.success, span));
+  return insertionsInto(handler, collection).some((call) => !isInTry(handler, call));
+}
+
+function isInTry({ success }: Handler, call: CallEvent): boolean {
+  return success.some(({ span }) => contains(span, call.span));
 }
 
 function insertionsInto({ unit, fn }: Handler, collection: ValueId): readonly CallEvent[] {

@@ -5,9 +5,9 @@ import type { FileUnit, LoopRegion, ValueId } from '../../../link/ir/index.ts';
 import type { Handler } from '../handler.ts';
 
 /** The innermost loop around the handler's `try` statement. */
-export function loopAround({ fn, success }: Handler): LoopRegion | undefined {
+export function loopAround({ fn, success, tryBlock = success }: Handler): LoopRegion | undefined {
   const loops = nodesIn(fn.body).filter((node) => node.kind === 'loop');
-  return loops.findLast(({ body }) => nodesIn(body).some((node) => node.kind === 'try' && node.block === success));
+  return loops.findLast(({ body }) => nodesIn(body).some((node) => node.kind === 'try' && node.block === tryBlock));
 }
 
 /** `for (const host of hosts) { try { return await load(host); } catch {} }`: success leaves the loop, and failure continues it. */

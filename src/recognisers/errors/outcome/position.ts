@@ -7,7 +7,8 @@ import type { CallRef, Program } from '../../../link/values/index.ts';
 import type { Handler } from '../handler.ts';
 
 /** Whether the node is the handler's `try` statement, or the `.catch(…)` call that takes it. */
-function installsHandler({ unit, block }: Handler, node: Node): boolean {
+function installsHandler({ unit, block, isCallback, results }: Handler, node: Node): boolean {
+  if (node.kind === 'call' && isCallback && results.has(node.result)) return true;
   if (node.kind === 'call') return node.arguments.some(({ value }) => functionLiteral(unit, value)?.body === block);
   return node.kind === 'try' && node.catch?.body === block;
 }

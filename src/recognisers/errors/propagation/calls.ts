@@ -34,9 +34,9 @@ export function literalOptions(unit: FileUnit, call: CallEvent, key: string): re
   return members.flatMap((member) => (member.kind === 'property' && member.key === key ? (unit.value(member.value) ?? []) : []));
 }
 
-/** Whether the call is written in the function that contains the handler. */
-export function isInHandlerFunction({ unit, fn }: Handler, ref: CallRef): boolean {
-  return ref.unit === unit && ref.call.function === fn.id;
+/** Whether the call is written in the function that contains the handler, or in a local one that it guards. */
+export function isInHandlerFunction({ unit, fn, guardedCalls }: Handler, ref: CallRef): boolean {
+  return ref.unit === unit && (ref.call.function === fn.id || guardedCalls.includes(ref.call));
 }
 
 export function isCacheCall({ callee }: ReachedCall): boolean {
