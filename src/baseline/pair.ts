@@ -91,8 +91,8 @@ export function findingRounds(exists: Exists): readonly Round<Identity>[] {
 
 /** A call that is still there, and fixed, vouches for no call at another site. A full list may have left it out. */
 function isNotClearedAtSite({ traits: before }: Identity, { traits: now }: Identity): boolean {
-  const site = siteOf(before);
-  if (site === undefined || now?.clearedSites === undefined || site === siteOf(now)) return true;
+  const site = siteOf(before && { ...before, target: before.loose ?? before.target });
+  if (site === undefined || now?.clearedSites === undefined || siteOf(before) === siteOf(now)) return true;
   return now.clearedSites.length < MAX_CLEARED && !now.clearedSites.includes(site);
 }
 

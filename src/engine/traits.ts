@@ -17,7 +17,7 @@ export type Reported = Pick<Judgement, 'rule' | 'location' | 'related'>;
 interface CallSite {
   readonly scope: string;
   readonly route: string;
-  /** The text of its target. */
+  /** The text of its loose target, since a fix may also change the API version. */
   readonly text: string;
 }
 
@@ -32,7 +32,7 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
   const siteAt = (call: CallEvent): CallSite => ({
     scope: scopeAt(file, call.span[0]),
     route: routeAt(file, call.span[0]),
-    text: callTarget(file, call).text,
+    text: looseTarget(file, call),
   });
   const cleared = clearedCallsIn(file, open);
   const scopesWithTarget = cleared(
@@ -56,7 +56,7 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
     const clearedIn = innermost ? scopesWithTarget(finding.rule, innermost).filter((other) => other !== scope) : [];
     const sites = innermost ? [...sitesWithTarget(finding.rule, innermost), ...sitesWithText(finding.rule, innermost)] : [];
     // Each gets the target that it would have in this finding's loop or `catch`.
-    const around = [...head, ...targets.slice(0, -1).map(({ text }) => text)];
+    const around = [...head, ...calls.slice(0, -1).map((one) => looseTarget(file, one))];
     const clearedSites = [...new Set(sites.flatMap((site) => siteOf({ ...site, target: hash([...around, site.text]) }) ?? []))].slice(
       0,
       MAX_CLEARED,

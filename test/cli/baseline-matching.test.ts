@@ -146,6 +146,7 @@ describe('the site of a finding', () => {
     ['a host like a setting', ...edit('https://a.ACME/today', 'https://b.ACME/today'), [3]],
     ['the next version beside the old', inOne(call(V1)), inOne(call(V2), call(V1)), [3]],
     ['the next version beside a fix', inOne(call(V1)), inOne(call(V2), call(V1, FIX)), [3]],
+    ['another version beside a fix that moved on', inOne(call(V1)), inOne(call(V2.replace('v2', 'v3')), call(V2, FIX)), [3]],
     ['a fix and a new route', [route('a')], [route('a', 'a', FIX), route('b')], [3]],
     ['a fix and a new route to the same host', [route('a')], [route('a', 'a', FIX), route('b', 'a')], [3]],
     ['a fix and a new method', [route('a')], [route('a', 'a', FIX), route('a').replace('get', 'put')], [3]],
