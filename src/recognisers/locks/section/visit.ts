@@ -2,7 +2,7 @@
  * Walks the calls of a critical section in execution order, and into project functions, to collect its side effects.
  */
 import { mentionsLock, NESTED_ACQUIRE } from '../../../link/heuristics/index.ts';
-import { callsIncludingCallbacks, contains, nearestFunctionName, parameterIds } from '../../../link/ir/index.ts';
+import { callsIncludingCallbacks, contains, nearestFunctionName, parameterIds, withoutLocalBodies } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span } from '../../../link/ir/index.ts';
 import { defineLocalQuery, limits } from '../../../link/query/index.ts';
 import {
@@ -93,7 +93,9 @@ export function visitCalls(visit: Visit, part: FunctionPart, calls: readonly Cal
 
 /** Sorts by the offset at which each call completes, so that arguments come before the call that receives them. */
 function inExecutionOrder({ unit, root, from }: FunctionPart, calls: readonly CallEvent[]): readonly (CallEvent | 'signal-check')[] {
-  const included = calls.filter((call) => !isInExcludedClosure(unit, call, root));
+  const included = withoutLocalBodies(calls.map((call) => ({ unit, call })))
+    .map(({ call }) => call)
+    .filter((call) => !isInExcludedClosure(unit, call, root));
   const functions = new Set([root, ...included.map((call) => call.function)]);
   const checks = signalChecksIn(unit).filter((check) => functions.has(check.function) && check.span[0] >= from);
   return [
