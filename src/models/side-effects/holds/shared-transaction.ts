@@ -29,10 +29,13 @@ export function sharesTransaction(program: Program, one: Path, other: Path): Cer
   return statements.every((ref) => ref.call.arguments.length > 2 && queryHelperOperation(program, ref) !== undefined) ? 'maybe' : 'no';
 }
 
-/** A helper may return its statement, unsent, for the caller's batch. */
+/** A helper may return its statement, unsent, for the caller's batch. So may the callback of `map`. */
 function batchOnPath(path: Path): CallRef['call'] | undefined {
-  const sender = path.findLast(({ unit, call }) => call.used !== 'returned' || unit.function(call.function)?.async === true);
-  return sender && batchAround(sender);
+  const sender = path.findLastIndex(({ unit, call }) => call.used !== 'returned' || unit.function(call.function)?.async === true);
+  return path
+    .slice(Math.max(sender, 0))
+    .map(batchAround)
+    .find((batch) => batch !== undefined);
 }
 
 /** The transactions that are open at both calls, whether or not those take part. A helper opens a new one each time that it is called. */

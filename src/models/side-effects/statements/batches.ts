@@ -2,6 +2,7 @@
 import { search } from '../../../link/dataflow/index.ts';
 import {
   argumentId,
+  callsUpTo,
   contains,
   isBefore,
   usesOfValue,
@@ -22,13 +23,18 @@ export function batchAround({ unit, call }: CallRef): CallEvent | undefined {
   });
   return batches.find((batch) => {
     if (batch.function === call.function && contains(batch.span, call.span)) return true;
-    return !isBefore(batch, call) && holders.some((id) => id === argumentId(batch, 0));
+    const wasSent = callsUpTo(unit, batch, call.function).every((one) => isBefore(one, call));
+    return !wasSent && holders.some((id) => id === argumentId(batch, 0));
   });
 }
 
+const LIST_COPIES: ReadonlySet<unknown> = new Set(['concat', 'filter']);
+
 /** The value that has an unsent statement after this use. */
 export function statementHolder(unit: FileUnit, use: Use): ValueId | undefined {
-  if (use.as === 'argument') return unit.callName(use.call) === 'push' ? unit.receiverId(use.call) : undefined;
+  if (use.as === 'argument' && ['push', 'unshift'].includes(unit.callName(use.call))) return unit.receiverId(use.call);
+  if (use.as === 'object') return LIST_COPIES.has(use.property) ? use.by : undefined;
+  if ('call' in use) return LIST_COPIES.has(unit.methodName(use.call)) ? use.call.result : undefined;
   if (use.as === 'return') return unit.passedTo(use.function)?.call.result;
   return use.as === 'same' || use.as === 'element' || use.as === 'spread' ? use.by : undefined;
 }
