@@ -3,6 +3,7 @@ import { findingsOf } from '../../support/run-case.ts';
 
 const SETUP = `import pRetry from 'p-retry';
 import { Column, DataSource, Entity, PrimaryColumn, PrimaryGeneratedColumn } from 'typeorm';
+import { Payout } from '@acme/entities';
 @Entity()
 class Payment {
   @PrimaryGeneratedColumn() id: number;
@@ -11,6 +12,13 @@ class Payment {
 @Entity()
 class Invoice {
   @PrimaryColumn() code: string;
+  @Column() amount: number;
+}
+class Numbered {
+  @PrimaryGeneratedColumn() serial: number;
+}
+@Entity()
+class Refund extends Numbered {
   @Column() amount: number;
 }
 const { manager } = new DataSource({ type: 'postgres' });`;
@@ -23,6 +31,10 @@ it.each([
   ['save(Payment, { ...stored, amount })', 0],
   ['save(stored, { reload: false })', 0],
   ['save(Invoice, { code: stored.code, amount })', 0],
+  ['save(Refund, { amount })', 1],
+  ['save(Refund, { serial: stored.serial, amount })', 0],
+  ['getRepository(Refund).save({ serial: stored.serial, amount })', 0],
+  ['save(Payout, { userId: stored.userId, amount })', 0],
 ])("a retry of TypeORM's `%s` gives %i findings", async (call, count) => {
   const code = `${SETUP}\nexport const pay = (stored, amount) => pRetry(() => manager.${call});`;
   expect(await findingsOf(new Map([['service.ts', code]]), { rules: ['require-idempotency-key'] })).toHaveLength(count);

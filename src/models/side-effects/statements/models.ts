@@ -1,6 +1,15 @@
 /** Finds the class or schema of the model that a call is made on, and the calls that configure it. */
+import { search } from '../../../link/dataflow/index.ts';
 import { classAround, fieldParameter, methodCalls, rootOf } from '../../../link/ir/index.ts';
-import { argumentRef, possibleValuesOf, type Abstract, type CallRef, type LibraryValue, type Program } from '../../../link/values/index.ts';
+import {
+  argument,
+  argumentRef,
+  possibleValuesOf,
+  type Abstract,
+  type CallRef,
+  type LibraryValue,
+  type Program,
+} from '../../../link/values/index.ts';
 
 export type ModelClass = Extract<Abstract, { is: 'class' }>;
 
@@ -17,6 +26,29 @@ export function modelClassOf(program: Program, { unit, call, frame }: CallRef): 
   return [...tokens, ...(field?.type?.arguments[0]?.references ?? []), receiver]
     .map((id) => program.evaluate({ unit, id, frame }))
     .find((value) => value.is === 'class');
+}
+
+/** The primary key of a call's TypeORM entity, which may be inherited. */
+export function primaryFieldsOf(program: Program, ref: CallRef, on: LibraryValue | undefined): readonly string[] {
+  const entities = [modelClassOf(program, ref), argument(program, ref, 0), on?.creation && argument(program, on.creation, 0)];
+  const { visited } = search(
+    entities.filter((value) => value?.is === 'class'),
+    {
+      key: ({ unit, class: model }) => unit.class(model),
+      next: ({ unit, class: model }) => {
+        const id = unit.class(model)?.extends;
+        const base = id === undefined ? undefined : program.evaluate({ unit, id });
+        return base?.is === 'class' ? [base] : [];
+      },
+    },
+  );
+  return visited.flatMap(({ unit, class: model }) =>
+    (unit.class(model)?.fields ?? [])
+      .filter(({ decorators }) =>
+        decorators.some((id) => ['PrimaryColumn', 'PrimaryGeneratedColumn'].includes(unit.callName(unit.callOf(id)))),
+      )
+      .map(({ name }) => name),
+  );
 }
 
 /** The decorators of the class, and `Card.init(columns, options)`. */
