@@ -1,7 +1,7 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
 import { withFileIfMethod } from '../../base/handler-name.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { contains, enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
 import { libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../calls/index.ts';
@@ -56,10 +56,13 @@ function kindOf(program: Program, reached: ReachedEffect, repeated: readonly Cal
   return hasBccList(program, reached.effect.ref) || repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : stake;
 }
 
-/** A fixed or configured `bcc` is only a copy for the sender. */
+/** A fixed or configured `bcc`, or one whose addresses are written out in the call, is only a copy. */
 function hasBccList(program: Program, ref: CallRef): boolean {
   const bcc = memberSent(program, ref, (key) => /^bcc(?:Addresses)?$/i.test(key));
   if (bcc === undefined) return false;
+  const written = bcc.unit.value(bcc.id);
+  const isInCall = written?.kind === 'array' && bcc.unit === ref.unit && contains(ref.call.span, written.span);
+  if (isInCall && written.elements.every(({ spread }) => !spread)) return false;
   const value = program.evaluate(bcc);
   const addresses = value.is === 'array' ? partsOf(value).map((part) => program.evaluate(part)) : [value];
   const isFixed = addresses.flatMap(possibleValuesOf).every(({ is }) => ['constant', 'environment', 'undefined'].includes(is));

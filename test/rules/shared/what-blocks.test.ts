@@ -98,6 +98,8 @@ describe.each([
     ['low', MAIL],
     ['low', MAIL.replace('{', "{ bcc: ['archive@acme.dev'],")],
     ['low', MAIL.replace('{', '{ bcc: process.env.ARCHIVE,')],
+    ['low', MAIL.replace('{', '{ bcc: [data.owner],')],
+    ['low', MAIL.replace('{', '{ bcc: [],')],
     ['medium', MAIL.replace('{', '{ bcc: data.list,')],
     ['medium', MAIL.replace('{', '{ bcc: [...data.list],')],
     ['medium', `${MAIL} await axios.get(process.env.DESK);`],
