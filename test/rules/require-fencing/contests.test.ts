@@ -19,9 +19,8 @@ it.each([
   ],
 ])('passes no variant of %s that fails in the lab', async (id, verdicts) => {
   const files = new Map(sourcesOf(id, ['unguarded']));
-  // The catalog does not list this call, which would hide the difference between a pass and a doubt.
-  const text = files.get(`cures/${id}.ts`)?.replaceAll('await session.endSession();', '') ?? '';
-  const { judgements } = await runCase({ rule: 'require-fencing', files: files.set(`cures/${id}.ts`, text), marks: [] });
+  const text = files.get(`cures/${id}.ts`) ?? '';
+  const { judgements } = await runCase({ rule: 'require-fencing', files, marks: [] });
   const leases = judgements.filter(({ location }) => text.startsWith('withLock', location.start.offset));
   expect(leases.map(({ verdict }) => verdict)).toEqual(Object.values(verdicts));
 });
