@@ -1,12 +1,12 @@
 /** The writes with which a function reacts to the failure of a request. */
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { READING_FUNCTION } from '../../link/heuristics/index.ts';
-import { contains, endsAfter, EXPRESSION, guardsUpTo, type Guard } from '../../link/ir/index.ts';
+import { contains, EXPRESSION, guardsUpTo, type Guard } from '../../link/ir/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 import { functionNames, isNonIdempotent, isPostgrestQuery, type ReachedEffect } from '../../models/side-effects/index.ts';
 import { followFailure, followSuccess, type FailureFlow, type FailureHandler, type Known } from '../errors/index.ts';
 import type { Host } from './served-code.ts';
-import { onlyAsks, pathFromSite, type Step } from './steps.ts';
+import { byCompletion, onlyAsks, pathFromSite, type Step } from './steps.ts';
 
 export interface Reaction {
   readonly step: Step;
@@ -24,9 +24,7 @@ export function reactionsTo(
   candidates: readonly Step[],
   error?: Known,
 ): readonly Reaction[] {
-  const later = candidates.filter(
-    ({ site, effect }) => endsAfter(site.call, request.site.call) && effect.ref.call !== request.effect.ref.call,
-  );
+  const later = candidates.filter((step) => byCompletion(step, request) > 0 && step.effect.ref.call !== request.effect.ref.call);
   if (later.length === 0) return [];
   const flow = followFailure(program, pathFromSite(request), fn.id, error);
   const certainty = new Map(flow.steps.filter(({ isReaction }) => isReaction).map(({ node, isCertain }) => [node, isCertain]));
@@ -42,7 +40,9 @@ export function reactionsTo(
   return later.flatMap((step) => {
     const { call } = step.site;
     const isCertain = certainty.get(call);
-    const handler = flow.handlers.find((one) => one.unit === unit && contains(one.span, call.span));
+    const handler = flow.handlers.find(
+      (one) => one.unit === unit && [one.span, one.callbackSpan ?? one.span].some((span) => contains(span, call.span)),
+    );
     return isCertain !== undefined && (handler !== undefined || needsFailure(step.site)) ? { step, flow, isCertain, handler } : [];
   });
 }
