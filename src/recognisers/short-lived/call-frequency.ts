@@ -9,6 +9,7 @@ import {
   functionBody,
   guardsAtSpan,
   guardsOf,
+  literalAt,
   locate,
   variableReadBy,
 } from '../../link/ir/index.ts';
@@ -129,7 +130,7 @@ export function runsUntilCached({ unit, call }: CallRef): boolean {
     if (fill?.function !== call.function || resets.length > 0) return false;
     const isConditional = guardsAtSpan(body, fill.span).some(({ region }) => !contains(region.span, call.span));
     // `done = rows.length === 0` may stay false.
-    const mayStayFalse = ['binary', 'unary'].includes(unit.value(fill.value)?.kind ?? '');
+    const mayStayFalse = ['binary', 'unary'].includes(unit.value(fill.value)?.kind ?? '') || literalAt(unit, fill.value) === false;
     return !isConditional && !mayStayFalse;
   });
 }
