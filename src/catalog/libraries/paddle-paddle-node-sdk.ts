@@ -12,7 +12,7 @@ export default {
   exports: { Paddle: 'Client' },
   kinds: {
     Client: { construct: { is: 'client', returns: 'client', deadline: 'client' } },
-    client: { deep: true, members: { '*': call }, notMembers: ['webhooks'] },
+    client: { deep: true, members: { '*': call }, notMembers: ['webhooks', 'unmarshal', 'isSignatureValid'] },
   },
   store: false,
   baseError: 'unknown',
