@@ -152,6 +152,7 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 /** Undefined where that of the kind applies. */
 export function consequenceAt({ judgement }: RiskSite): string | undefined {
   if (judgement?.rule === 'no-unbounded-read' && judgement.data?.harm === TRUNCATION) return TRUNCATION;
+  if (judgement?.data?.providerTime !== undefined) return judgement.data.harm;
   return judgement && CONSEQUENCES[`${judgement.rule}/${judgement.messageId ?? ''}`];
 }
 
@@ -163,6 +164,7 @@ function phraseOf(site: RiskSite): string | undefined {
     calls,
     retriesJob,
   } = site;
+  if (judgement?.data?.providerTime !== undefined) return `decides what is newer by a value that is ${judgement.data.providerTime}`;
   const template = rule === undefined ? CHECK_PHRASES[risk] : (RULE_PHRASES[`${rule}/${judgement?.messageId ?? ''}`] ?? RULE_PHRASES[rule]);
   if (template === undefined) return phraseOfNote(site);
   const name = peerLabel(site.peer);

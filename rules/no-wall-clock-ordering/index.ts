@@ -23,6 +23,7 @@ const MICROSECONDS: Note = {
   inFix: true,
   text: "If the column has microseconds, keep a row's time as text: a `Date` drops them, so rows are lost or repeated.",
 };
+const OLD_TEST: Note = { tag: 'old comparison', inFix: true, text: 'That replaces this comparison, which would still drop events.' };
 const TIES = 'Rows that share a time, as those of one transaction can, are skipped or repeated at the end of a page.';
 const LATE_COMMITS = 'A row that commits late is never read. This check cannot see if clients subtract a margin.';
 
@@ -52,14 +53,14 @@ export default defineRule<object, MessageId>({
   items: ['4.1', '4.2', '4.3', '4.6'],
   messages: {
     order: {
-      what: "Order is decided by {name}, a time from each writer's own clock.",
-      why: 'With clock skew, a later change can get an earlier timestamp.',
-      fix: cures.storeVersion.fix,
+      what: 'Order is decided by {name}, {flaw}.',
+      why: '{harm}',
+      fix: '{advice}',
     },
     lastWriteWins: {
-      what: 'The later {name} wins, but each writer uses its own clock.',
-      why: 'A writer whose clock runs ahead can overwrite newer data.',
-      fix: cures.versionCheck.variants.lastWrite,
+      what: 'The later {name} wins, but {flaw}.',
+      why: '{harm}',
+      fix: '{advice}',
     },
     version: {
       what: 'The wall clock supplies {name}, a number that orders changes.',
@@ -109,14 +110,40 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     breaks(
       location,
       messageId,
-      { subject, name, advice: cures.storeVersion.variants[site.inMessage === true ? 'message' : 'increment'] },
+      { subject, name, ...wordingOf(site) },
       {
         related: readings,
-        notes: NOTES[messageId],
+        notes: site.provider === undefined ? NOTES[messageId] : [OLD_TEST],
+        ...(site.provider?.comparesSeconds === true && { severity: 'low' }),
         ...yieldsTo(site, all),
       },
     ),
   ];
+}
+
+function wordingOf({ decides, provider, inMessage }: ClockDecision): Readonly<Record<string, string>> {
+  if (provider !== undefined) {
+    const { title, comparesSeconds, hasFineTime } = provider;
+    const time = comparesSeconds ? `${title}'s time in whole seconds` : `not ${title}'s time on both sides`;
+    return {
+      providerTime: time,
+      flaw: `${decides === 'order' ? 'which' : 'it'} is ${time}`,
+      harm: comparesSeconds
+        ? 'Two events can share a second, and then the older one can win.'
+        : 'A late event can overwrite newer state, or a new one be dropped.',
+      // A provider sends no version back, and one that the receiver raises would order events by their arrival.
+      advice: hasFineTime && !comparesSeconds ? cures.eventTime.fix : cures.currentState.variants.record,
+    };
+  }
+  if (decides === 'order') {
+    const harm = 'With clock skew, a later change can get an earlier timestamp.';
+    return { flaw: "a time from each writer's own clock", harm, advice: cures.storeVersion.fix };
+  }
+  if (decides === 'last-write-wins') {
+    const harm = 'A writer whose clock runs ahead can overwrite newer data.';
+    return { flaw: 'each writer uses its own clock', harm, advice: cures.versionCheck.variants.lastWrite };
+  }
+  return { advice: cures.storeVersion.variants[inMessage === true ? 'message' : 'increment'] };
 }
 
 function judgeCursor({ location, subject, store, page }: ClockDecision): SiteVerdict<MessageId> {

@@ -63,6 +63,7 @@ export {
 } from './locks.ts';
 export { ANY_TABLE, keysOfMigrations, schemaName, tableKey, type UniqueKey } from './migrations.ts';
 export {
+  DATABASE_CLOCK,
   alwaysRaises,
   columnsComparedWith,
   columnsSetToNow,

@@ -16,7 +16,7 @@ const SAME_COLUMN = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?\1\b/g;
 const DIFFERING_COLUMN = /\b(\w{1,64})(?: is distinct from | ?<> ?| ?!= ?)(?:\w{1,64}\.)?\1\b/gi;
 const COLUMN_PAIR = /\b(\w{1,64}) ?[<>]=? ?(?:\w{1,64}\.)?(\w+)/g;
 const BOUNDED = /\b(\w{1,64})(?:, ?[\w'-]{1,20}\))? ?<=? ?(\?|[$:@]\w+)|(\?|[$:@]\w{1,64}) ?>=? ?(?:\w{1,64}\.)?(\w+)/g;
-const DATABASE_CLOCK = /^(?:now\(|current_timestamp|clock_timestamp|default|getdate)/i;
+export const DATABASE_CLOCK = /^(?:now\(|current_timestamp|clock_timestamp|default|getdate)/i;
 
 const normalise = (text: string): string => text.replaceAll(/["`]/g, '').replaceAll(/\s+/g, ' ');
 

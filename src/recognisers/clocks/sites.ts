@@ -21,6 +21,7 @@ import { freshnessCheck } from './ordering/freshness-checks.ts';
 import { recordOrderInCode } from './ordering/in-code.ts';
 import { recordOrderInQuery } from './ordering/in-queries.ts';
 import { comparesTimesOfOnePeer } from './ordering/peer-times.ts';
+import { withProviderTime } from './ordering/provider-times.ts';
 import { sortsIn, storeSortedReplaysIn } from './ordering/sorts.ts';
 import { changedSinceLoad, changedSinceStart, deleteOlderThanStart } from './ordering/staleness.ts';
 import { clockVersionComparison, clockVersionsIn } from './ordering/versions.ts';
@@ -91,16 +92,18 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...clockIdsIn(program, unit),
     ...writes,
     ...durationsIn(program, unit, inCode),
-  ].filter((site) => !isTimeBypassed(program, unit, site));
+  ]
+    .filter((site) => !isTimeBypassed(program, unit, site))
+    .map((site) => withProviderTime(program, unit, site));
 }
 
-/** An order of two times from one API is left undecided, because the code does not show how many clocks are behind it. */
+/** An order of two times from one uncatalogued API is left undecided, because the code does not show how many clocks are behind it. */
 function decisionInCode(program: Program, unit: FileUnit, comparison: Comparison): readonly ClockDecision[] {
-  return firstDecision(COMPARISON_RECOGNISERS, program, unit, comparison).map((site) =>
-    (site.decides === 'order' || site.decides === 'last-write-wins') && comparesTimesOfOnePeer(program, unit, comparison)
-      ? { ...site, decides: 'none', harmless: 'other' }
-      : site,
-  );
+  return firstDecision(COMPARISON_RECOGNISERS, program, unit, comparison).map((found) => {
+    const site = withProviderTime(program, unit, found);
+    const blamesClocks = (site.decides === 'order' || site.decides === 'last-write-wins') && site.provider?.comparesSeconds !== true;
+    return blamesClocks && comparesTimesOfOnePeer(program, unit, comparison) ? { ...site, decides: 'none', harmless: 'other' } : site;
+  });
 }
 
 /** The first hazard that a recogniser finds. If there is none, the first harmless or undecided result. */

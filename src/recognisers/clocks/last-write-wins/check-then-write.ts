@@ -7,6 +7,7 @@ import { fieldReadAt } from '../../../models/clock/index.ts';
 import { isSameFieldName } from '../code/fields.ts';
 import { bothOrders, testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { conditionUses } from '../effects/control-flow.ts';
+import { providerOfRecord } from '../storage/providers.ts';
 import { leavesProcess } from '../storage/sinks.ts';
 import { decisionAt } from '../times/decision.ts';
 
@@ -39,6 +40,9 @@ function overwrittenColumn(program: Program, unit: FileUnit, stored: ValueId, in
 function isSuppliedTime(program: Program, unit: FileUnit, id: ValueId): boolean {
   const value = unit.value(id);
   const field = fieldReadAt(program, unit, value?.kind === 'choice' && value.operator !== '?:' ? value.options[0] : id);
-  // A bare `created` is the event time of a payment provider, which has one clock.
-  return value?.kind === 'parameter' || (field !== undefined && field.name !== 'created');
+  // A bare `created` is the event time of a payment provider, which has one clock. Only a known provider's can be judged.
+  return (
+    value?.kind === 'parameter' ||
+    (field !== undefined && (field.name !== 'created' || providerOfRecord(program, unit, field.record) !== undefined))
+  );
 }

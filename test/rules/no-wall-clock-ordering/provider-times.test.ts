@@ -1,0 +1,159 @@
+import { describe, expect, it } from 'vitest';
+import { cures } from '../../../rules/shared/advice/cures.ts';
+import { findingsOf, runCase } from '../../support/run-case.ts';
+
+const PADDLE = "await paddle.webhooks.unmarshal(req.body.toString(), process.env.SECRET, req.get('paddle-signature'))";
+const STRIPE = "stripe.webhooks.constructEvent(req.body, req.get('stripe-signature'), process.env.SECRET)";
+
+function service(event: string, body: string, rest = '') {
+  const text = `import express from 'express'; import Stripe from 'stripe'; import { Paddle } from '@paddle/paddle-node-sdk';
+    import { Polar } from '@polar-sh/sdk'; import { validateEvent } from '@polar-sh/sdk/webhooks'; import { Octokit } from '@octokit/rest';
+    import { Pool } from 'pg'; import { PrismaClient } from '@prisma/client'; import { MongoClient } from 'mongodb';
+    const stripe = new Stripe(process.env.KEY, { timeout: 3000 }), paddle = new Paddle(process.env.KEY), polar = new Polar();
+    const db = new Pool({ query_timeout: 9000 }), prisma = new PrismaClient(), clubs = new MongoClient(process.env.URL).db().collection('clubs');
+    const app = express();
+    app.post('/incoming', async (req, res) => {
+      const event = ${event};
+      const { id, status } = event.data;
+      ${body};
+      res.sendStatus(200);
+    });
+    ${rest}`;
+  return new Map([['service.ts', text]]);
+}
+
+const judge = (...parts: Parameters<typeof service>) =>
+  runCase({ rule: 'no-wall-clock-ordering', files: service(...parts), marks: [] }, true);
+
+/** Each finding's severity and cure, or else the verdicts. */
+async function outcome(...parts: Parameters<typeof service>) {
+  const { findings, judgements } = await judge(...parts);
+  const cureOf = (fix: string) =>
+    fix.startsWith(cures.eventTime.fix) ? 'time' : fix.startsWith(cures.currentState.variants.record) ? 'fetch' : 'version';
+  return (
+    findings.map(({ severity, fix }) => `${severity} ${cureOf(fix)}`).join() ||
+    [...new Set(judgements.map(({ verdict }) => verdict))].join()
+  );
+}
+
+const inSql = (at: string) =>
+  `await db.query('UPDATE clubs SET status = $2, updated_at = $3 WHERE id = $1 AND updated_at < $3', [id, status, ${at}])`;
+const inCode = (at: string, stored = 'at', column = 'lastEventAt') => `const at = ${at};
+  const club = await prisma.club.findUnique({ where: { id } });
+  if (club.${column} > at) return;
+  await prisma.club.update({ where: { id }, data: { status, ${column}: ${stored} } })`;
+
+describe.each<[string, (at: string) => string, string?]>([
+  ['SQL', inSql],
+  [
+    'SQL that allows NULL',
+    (at) =>
+      `await db.query('UPDATE clubs SET status = $2, last_event_at = $3 WHERE id = $1 AND (last_event_at IS NULL OR last_event_at < $3)', [id, status, ${at}])`,
+  ],
+  [
+    'an upsert',
+    (at) =>
+      `await db.query('INSERT INTO clubs (id, status, updated_at) VALUES ($1, $2, $3) ON CONFLICT (id) DO UPDATE SET status = excluded.status, updated_at = excluded.updated_at WHERE excluded.updated_at > clubs.updated_at', [id, status, ${at}])`,
+  ],
+  [
+    'Prisma',
+    (at) =>
+      `const at = ${at}; await prisma.club.updateMany({ where: { id, OR: [{ lastEventAt: null }, { lastEventAt: { lt: at } }] }, data: { status, lastEventAt: at } })`,
+  ],
+  ['MongoDB', (at) => `const at = ${at}; await clubs.updateOne({ id, lastEventAt: { $lt: at } }, { $set: { status, lastEventAt: at } })`],
+  ['code', inCode],
+  ['a helper', (at) => `await store({ id, status, time: ${at} })`, `async function store({ id, status, time }) { ${inSql('time')} }`],
+])('a guard in %s', (_name, guard, rest = '') => {
+  it.each([
+    ['new Date(event.occurredAt)', 'holds', PADDLE],
+    ['new Date(event.created * 1000)', 'low fetch', STRIPE],
+    ['new Date()', 'high time', PADDLE],
+    ['new Date()', 'high fetch', STRIPE],
+    ['new Date(event.occurredAt)', 'high version', 'req.body'],
+  ])('by %s: %s', async (at, expected, event) => {
+    expect(await outcome(event, guard(at), rest)).toBe(expected);
+  });
+});
+
+const other = (statement: string) => `export async function rename(id, name) { await db.query(${statement}); }`;
+const GUARD = inSql('event.occurredAt');
+
+it.each<[string, string, ...Parameters<typeof service>]>([
+  ['a default for a missing time', 'holds', PADDLE, inSql('event.occurredAt ?? new Date()')],
+  ['a time that is cut to seconds', 'low fetch', PADDLE, inSql('Math.floor(Date.parse(event.occurredAt) / 1000)')],
+  ["the object's creation time", 'unknown', PADDLE, inSql('event.data.createdAt')],
+  ['a stored local time', 'high time', PADDLE, inCode('new Date(event.occurredAt)', 'new Date()', 'updatedAt')],
+  ['a column that the ORM may stamp', 'unknown', PADDLE, inCode('new Date(event.occurredAt)', 'at', 'updatedAt')],
+  [
+    'another writer with now()',
+    'high time',
+    PADDLE,
+    GUARD,
+    other("'UPDATE clubs SET name = $2, updated_at = now() WHERE id = $1', [id, name]"),
+  ],
+  ['another writer with a Date', 'high time', PADDLE, GUARD, other("'UPDATE clubs SET updated_at = $2 WHERE id = $1', [id, new Date()]")],
+  [
+    'a writer of another table',
+    'holds',
+    PADDLE,
+    GUARD,
+    other("'UPDATE teams SET name = $2, updated_at = now() WHERE id = $1', [id, name]"),
+  ],
+  [
+    'a second caller with its own clock',
+    'high time',
+    PADDLE,
+    'await store(id, status, event.occurredAt)',
+    `async function store(id, status, at) { ${inSql('at')} } export const end = (id) => store(id, 'ended', new Date());`,
+  ],
+  [
+    'only the writer that compares its own clock',
+    'high version',
+    PADDLE,
+    GUARD,
+    `export async function end(id, status) { ${inSql('new Date()')} }`,
+  ],
+  ["Polar's webhook", 'holds', 'validateEvent(req.body, req.headers, process.env.SECRET)', inSql('event.data.modifiedAt')],
+  ['a fetch from Polar', 'holds', 'await polar.subscriptions.get({ id: req.params.id })', inCode('event.modifiedAt')],
+  ['a fetch from another vendor', 'unknown', 'await new Octokit().issues.get(req.params)', inSql('event.data.updated_at')],
+  [
+    'Razorpay',
+    'low fetch',
+    'req.body',
+    `check(req.get('x-razorpay-signature')); if (event.event === 'payment.failed') ${inSql('event.created_at')}`,
+  ],
+  [
+    'Lemon Squeezy',
+    'unknown',
+    'JSON.parse(req.body)',
+    `check(process.env.LEMON_SQUEEZY_SECRET); if (event.meta.event_name === 'subscription_updated') ${inSql('event.data.attributes.updated_at')}`,
+  ],
+  ["the application's own event", 'high version', 'req.body', `if (event.name === 'subscription_updated') ${inSql('event.updated_at')}`],
+])('%s: %s', async (_name, expected, ...parts) => {
+  expect(await outcome(...parts)).toBe(expected);
+});
+
+it.each([
+  PADDLE,
+  PADDLE.replace('unmarshal', 'isSignatureValid'),
+  'await stripe.parseEventNotificationAsync(req.body, req.headers, process.env.SECRET)',
+  'resend.webhooks.verify({ payload: req.body })',
+])('asks nothing about the signature check %s', async (event) => {
+  const { hotspots } = await judge(event, GUARD, "import { Resend } from 'resend'; const resend = new Resend();");
+  expect(hotspots.filter((hotspot) => /webhooks\.|parseEvent/.test(JSON.stringify(hotspot)))).toEqual([]);
+});
+
+it.each([
+  [PADDLE, GUARD],
+  [
+    STRIPE,
+    `await prisma.$transaction(async (tx) => {
+      await tx.$executeRaw\`SELECT pg_advisory_xact_lock(hashtext(\${id}))\`;
+      const { data } = await stripe.subscriptions.list({ customer: id });
+      await tx.club.update({ where: { id }, data: { status: data[0]?.status ?? 'canceled' } });
+    }, { timeout: 20_000 })`,
+  ],
+])('has no finding of a default rule in a cured handler: %#', async (event, body) => {
+  const findings = await findingsOf(service(event, body), {});
+  expect(findings.filter(({ location }) => location.start.line > 6).map(({ message }) => message)).toEqual([]);
+});
