@@ -3,6 +3,7 @@ import { cursor } from './cursor.ts';
 import { deliveries } from './deliveries.ts';
 import { jobPayment, keyForPeriod } from './job-payment.ts';
 import { jobTable } from './job-table.ts';
+import { lateEvents } from './late-events.ts';
 import { lateFinish } from './late-finish.ts';
 import { leases } from './leases.ts';
 import { lostReply } from './lost-reply.ts';
@@ -18,6 +19,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...deliveries,
   ...writes,
   ...payments,
+  ...lateEvents,
   ...lateFinish,
   ...leases,
   ...checkedInserts,

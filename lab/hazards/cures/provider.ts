@@ -3,6 +3,16 @@ import { createServer } from 'node:http';
 import { portOf } from '../../servers/listen.ts';
 import { noTransfers, serveTransfers, type Transfers } from './transfers.ts';
 
+export interface StateEvent {
+  readonly id: string;
+  readonly customer: string;
+  readonly subscription: string;
+  readonly status: string;
+  readonly occurredAt: string;
+  /** The same time in whole seconds. */
+  readonly created: number;
+}
+
 export interface Provider {
   readonly port: number;
   /** The values that it acted on, in order, by key. */
@@ -10,6 +20,8 @@ export interface Provider {
   /** The statuses with which it refuses the next requests. */
   readonly refusals: number[];
   readonly transfers: Transfers;
+  /** What has happened so far. `/subscriptions` answers with the last status of each subscription, or of `?id`. */
+  readonly history: StateEvent[];
   readonly close: () => void;
 }
 
@@ -17,6 +29,7 @@ export async function startProvider(): Promise<Provider> {
   const accepted = new Map<unknown, string>();
   const refusals: number[] = [];
   const transfers = noTransfers();
+  const history: StateEvent[] = [];
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     if (request.url === '/silent') return;
     let body = '';
@@ -24,6 +37,12 @@ export async function startProvider(): Promise<Provider> {
     request.on('end', () => {
       if (request.url?.startsWith('/v1/transfers') === true) {
         serveTransfers(transfers, request, body, response);
+        return;
+      }
+      if (request.url?.startsWith('/subscriptions') === true) {
+        const id = new URLSearchParams(request.url.split('?')[1]).get('id');
+        const current = new Map(history.map(({ subscription, status }) => [subscription, status]));
+        response.end(JSON.stringify(id === null ? [...current.values()] : [current.get(id)]));
         return;
       }
       const refusal = refusals.shift();
@@ -36,5 +55,5 @@ export async function startProvider(): Promise<Provider> {
     });
   });
   const close = (): void => server.close().closeAllConnections();
-  return { port: await portOf(server), accepted, refusals, transfers, close };
+  return { port: await portOf(server), accepted, refusals, transfers, history, close };
 }

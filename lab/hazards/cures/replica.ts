@@ -1,4 +1,4 @@
-/** A process that can be paused or killed after any step: a statement, a Redis or MongoDB command, a POST, or a lookup of transfers. */
+/** A process that can be paused or killed after any step: a statement, a Redis or MongoDB command, a POST, or a provider's lookup. */
 import type { RequestFault } from '../child.ts';
 import { startProxy, type Gate, type Held } from '../proxy.ts';
 import { startCompiled, type ExampleProcess, type Ports } from '../service.ts';
@@ -32,7 +32,7 @@ export interface Replica {
 }
 
 const STEP =
-  /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|GET \/v1\/transfers|\n(?:get|set|incr|del|eval)\r|(?:find|findAndModify|insert|update|delete|commitTransaction)\0/;
+  /SELECT|INSERT|UPDATE|DELETE|COMMIT|POST|GET \/(?:v1\/transfers|subscriptions)|\n(?:get|set|incr|del|eval)\r|(?:find|findAndModify|insert|update|delete|commitTransaction)\0/;
 
 export async function createReplica(ports: Ports, providerPort: number): Promise<Replica> {
   const gate: Gate = {};
