@@ -22,6 +22,7 @@ import noRemoteCallInLoop_ from './no-remote-call-in-loop/index.ts';
 import noRemoteCallInTransaction_ from './no-remote-call-in-transaction/index.ts';
 import noRetryOnPermanentError_ from './no-retry-on-permanent-error/index.ts';
 import noStaleCoordinationRead_ from './no-stale-coordination-read/index.ts';
+import noStaleEventWrite_ from './no-stale-event-write/index.ts';
 import noSwallowedRemoteError_ from './no-swallowed-remote-error/index.ts';
 import noTimeoutInversion_ from './no-timeout-inversion/index.ts';
 import noUnboundedFanout_ from './no-unbounded-fanout/index.ts';
@@ -68,6 +69,7 @@ export const rules: readonly Rule[] = [
   noRemoteCallInTransaction_,
   noRetryOnPermanentError_,
   noStaleCoordinationRead_,
+  noStaleEventWrite_,
   noSwallowedRemoteError_,
   noTimeoutInversion_,
   noUnboundedFanout_,

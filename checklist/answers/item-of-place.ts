@@ -16,6 +16,7 @@ const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
   'unknown-outcome': '3.4',
   'retry-policy': '3.1',
   clocks: '4.6',
+  'late-events': '4.6',
   'local-state': undefined,
   discovery: '5.2',
   races: '6.5',

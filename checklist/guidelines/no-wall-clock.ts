@@ -56,7 +56,10 @@ export const noWallClock: Guideline = {
       id: '4.6',
       title: 'Logical clocks or versions where causality matters',
       question: 'Do versions or sequence numbers order the updates that can conflict?',
-      rules: [{ rule: 'no-wall-clock-ordering', decides: ['order', 'last-write-wins', 'version', 'watermark'] }],
+      rules: [
+        { rule: 'no-wall-clock-ordering', decides: ['order', 'last-write-wins', 'version', 'watermark'] },
+        { rule: 'no-stale-event-write', againstOnly: true },
+      ],
       check: 'logicalClocks',
       needsPerson: true,
       open: {

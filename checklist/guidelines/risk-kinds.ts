@@ -215,6 +215,15 @@ export const riskKinds = {
     consequence: 'Clock skew lets older data win, or skips changes.',
     fix: cures.storeVersion.fix,
   },
+  'late-event': {
+    title: 'An older event can overwrite newer state',
+    family: 'event order',
+    impact: 'data',
+    severity: 'medium',
+    rules: ['no-stale-event-write'],
+    consequence: 'A late webhook brings back a state that has since changed.',
+    fix: cures.currentState.variants.record,
+  },
   'clock-lease': {
     title: 'A local clock decides who holds a lease',
     family: 'clocks',

@@ -47,6 +47,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-remote-call-in-transaction/underLock': 'waits for {peer} while it holds a lock',
   'no-retry-on-permanent-error': 'retries {retried} after any error, even a permanent one',
   'no-stale-coordination-read': 'decides on coordination state from {store} that may be stale',
+  'no-stale-event-write': 'stores the state of whichever webhook arrives last',
   'no-swallowed-remote-error': 'ignores errors from {peer}',
   'no-swallowed-remote-error/indistinguishable': 'turns errors from {peer} into a normal result',
   'no-timeout-inversion': 'allows {outer} for work that can take {inner}',

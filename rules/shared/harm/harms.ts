@@ -53,6 +53,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
 
   'require-response-check': harm('write', 0.75, 'a failure of {call} passes as success'),
   'no-swallowed-remote-error': harm('write', 0.5, 'a failure of {call} goes unnoticed'),
+  'no-stale-event-write': harm('write', 0.5, 'an older event overwrites newer state'),
   'no-wall-clock-id': harm('write', 0.25, 'two requests can get the same identifier'),
   'no-wall-clock-ordering': harm('write', 0.25, 'clock skew can put changes in the wrong order'),
   'no-wall-clock-ordering/lastWriteWins': harm('write', 0.25, 'clock skew can let an older write win'),

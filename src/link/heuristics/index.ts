@@ -27,6 +27,7 @@ export * from './hotspots.ts';
 export * from './inventory.ts';
 export * from './job-failures.ts';
 export * from './job-tables.ts';
+export * from './late-events.ts';
 export * from './limiters.ts';
 export * from './lock-columns.ts';
 export * from './lock-expiry.ts';

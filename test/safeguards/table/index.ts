@@ -6,6 +6,7 @@ import { deadlines } from './deadlines.ts';
 import { failures } from './failures.ts';
 import { fencing } from './fencing.ts';
 import { idempotency } from './idempotency.ts';
+import { lateEvents } from './late-events.ts';
 import { leaders } from './leaders.ts';
 import { locks } from './locks.ts';
 import { races } from './races.ts';
@@ -22,6 +23,7 @@ export const safeguards: readonly Safeguard[] = [
   failures,
   fencing,
   idempotency,
+  lateEvents,
   leaders,
   locks,
   retries,

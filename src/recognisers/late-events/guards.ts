@@ -1,0 +1,195 @@
+/** What keeps an older event from a write. Only the tested cures pass, and anything else that may be a guard is a doubt. */
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { madeOf, search } from '../../link/dataflow/index.ts';
+import {
+  FINAL_MARK,
+  HANDLING_TABLE,
+  ORDER_CHECK,
+  ORDERING_FIELD,
+  SETTLED_STATUS,
+  STATE_FETCH,
+  STATE_SUFFIX,
+  spacedWords,
+} from '../../link/heuristics/index.ts';
+import { ALIAS, argumentIds, contains, isBefore, literalProperties, operands } from '../../link/ir/index.ts';
+import type { EventWrite } from '../../link/program-facts.ts';
+import { textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { awaitsUnresolved, callsRunNow } from '../../models/calls/index.ts';
+import {
+  argumentsAt,
+  databaseFunctionOf,
+  enteredFunctions,
+  hasUnreadCondition,
+  knownEffectsOfCalls,
+  normaliseColumnName,
+  pathOf,
+  tableNameOf,
+} from '../../models/side-effects/index.ts';
+import type { Assignment, FilterTest, ReachedEffect, SideEffect } from '../../models/side-effects/index.ts';
+import { linksOf, nodesRunFor, runsFor, testsIn, type Handler } from './handlers.ts';
+import { callsAmong, fieldOf, isFetch, isInReply, isStored, originsOf } from './origins.ts';
+
+export function guardOf(program: Program, handler: Handler, write: ReachedEffect, state: Assignment): EventWrite['guard'] {
+  const { effect } = write;
+  const origins = originsOf(program, state.values);
+  if (hasFetch(program, origins))
+    return origins.some((ref) => fallsBack(program, ref)) ? { doubt: 'the state is fetched only on some paths' } : 'fetched';
+  if (effect.filter.some((test) => testsFineTime(program, handler, effect, test))) return 'event-time';
+  if (handler.kind !== 'subscription' && effect.filter.some((test) => movesForward(program, test))) return 'forward';
+  if (maySelectByOrder(program, effect) || hasUnreadCondition(program, effect) || hasConditionInValues(effect))
+    return { doubt: "the write's condition may reject older events" };
+  const doubt = doubtBefore(program, precedingOf(program, handler, write), origins);
+  return doubt === undefined ? 'none' : { doubt };
+}
+
+const hasFetch = (program: Program, refs: readonly Ref[]): boolean => callsAmong(refs).some((ref) => isFetch(program, ref));
+const operandsOf = (program: Program, test: FilterTest): readonly Ref[] =>
+  originsOf(
+    program,
+    test.operands.filter((one) => typeof one !== 'string'),
+  );
+
+/** `fetched ?? event.data.object`. */
+function fallsBack(program: Program, ref: Ref): boolean {
+  const value = ref.unit.value(ref.id);
+  const options = (value ? operands(ref.unit.facts, value, ALIAS) : []).map((id) => originsOf(program, [{ ...ref, id }]));
+  const unfetched = options.filter((option) => !hasFetch(program, option));
+  return (
+    unfetched.length < options.length &&
+    unfetched.flat().some((one) => fieldOf(one) === 'data' || one.unit.value(one.id)?.kind === 'parameter')
+  );
+}
+
+/** The stored time must be earlier than the event's, which replaces it. */
+function testsFineTime(program: Program, { senders }: Handler, { assignments }: SideEffect, test: FilterTest): boolean {
+  if (!test.operator.startsWith('<') || test.role === 'unknown') return false;
+  const fields = senders.flatMap(({ time }) => (time?.resolution === 'fine' ? time.fields.map(normaliseColumnName) : []));
+  const stored = assignments.filter(({ column }) => normaliseColumnName(column) === test.column).flatMap(({ values }) => values);
+  return [operandsOf(program, test), originsOf(program, stored)].every((refs) => refs.some((ref) => fields.includes(fieldOf(ref))));
+}
+
+/** The condition leaves out a success, or takes the earlier statuses from a table. */
+function movesForward(program: Program, test: FilterTest): boolean {
+  const { column, role, operator, constants } = test;
+  if (!STATE_SUFFIX.test(column) || role !== 'required') return false;
+  if (constants !== undefined) return operator === (constants.some((status) => SETTLED_STATUS.test(String(status))) ? '!=' : '=');
+  const isLookup = ({ unit, id }: Ref): boolean => unit.value(id)?.kind === 'member' && unit.identifier(id) === undefined;
+  return operator === '=' && operandsOf(program, test).some((ref) => isLookup(ref) && !isStored(program, ref));
+}
+
+function maySelectByOrder(program: Program, effect: SideEffect): boolean {
+  const { filter, statement } = effect;
+  const columns = [...filter.map(({ column }) => column), ...statement.condition.map(({ name }) => normaliseColumnName(name))];
+  // In a table of events, a status or a lease is only deduplication.
+  if (HANDLING_TABLE.test(tableNameOf(effect) ?? ''))
+    return filter.some((test) => /^[<>]/.test(test.operator) && hasTime(program, operandsOf(program, test)));
+  return filter.some(({ operator }) => /^[<>]/.test(operator)) || columns.some((name) => isProgress(name) || ORDERING_FIELD.test(name));
+}
+
+const isProgress = (name: string): boolean => STATE_SUFFIX.test(name) || FINAL_MARK.test(name);
+
+/** A `CASE`, or an upsert with a condition of its own. */
+function hasConditionInValues({ ref: { unit }, statement: { sql = '', chain } }: SideEffect): boolean {
+  const texts = [
+    sql,
+    ...madeOf(
+      unit,
+      chain.map(({ result }) => result),
+    ).map((id) => textOf(unit.value(id)) ?? ''),
+  ];
+  const upserts = chain.filter((call) => unit.callName(call).startsWith('onConflict'));
+  const names = madeOf(
+    unit,
+    upserts.flatMap((call) => argumentIds(call)),
+  ).flatMap((id) => [unit.identifier(id), ...literalProperties(unit, id).map(({ key }) => key)]);
+  return (
+    names.some((name) => name === 'where' || name === 'setWhere') ||
+    texts.some((text) => /\bcase\s|\bif\(/i.test(text) || /\bwhere\b/i.test(text.split(/do update/i)[1] ?? ''))
+  );
+}
+
+interface Preceding {
+  readonly calls: readonly CallRef[];
+  readonly effects: readonly SideEffect[];
+  readonly tests: readonly Ref[];
+}
+
+/** What runs before the write: on the way to it, in the helpers called on that way, and in the handler's callers. */
+function precedingOf(program: Program, { fn, event, dispatches = [] }: Handler, write: ReachedEffect): Preceding {
+  const callers = search<CallRef>([...dispatches, ...callersOf(program, fn)], {
+    key: ({ call }) => call,
+    next: (ref) => callersOf(program, functionOf(ref)),
+  }).visited;
+  const links = [...callers, ...pathOf(write)].flatMap(linksOf).filter(({ unit, call }) => unit.function(call.function)?.kind !== 'module');
+  const earlier = links.flatMap((link) =>
+    callsRunNow(link.unit, link.call.function)
+      .filter(
+        (call) =>
+          isBefore(call, link.call) || (call !== link.call && call.function === link.call.function && contains(link.call.span, call.span)),
+      )
+      .map((call) => ({ ...link, call })),
+  );
+  const calls: CallRef[] = [];
+  const effects = knownEffectsOfCalls(program, earlier, Infinity, (ref) => {
+    const runs = runsFor(program, ref, event);
+    if (runs) calls.push(ref);
+    return !runs;
+  }).map(({ effect }) => effect);
+  const testsOf = ({ unit, function: id, frame }: Handler['fn'], end = Infinity): readonly Ref[] => {
+    const facts = unit.function(id);
+    const nodes = facts ? [...nodesRunFor(program, facts, unit, event)] : [];
+    return testsIn(nodes.filter(({ span }) => span[0] < end)).map((test) => ({ unit, id: test, frame }));
+  };
+  const tests = [
+    ...links.flatMap((link) => testsOf({ ...link, function: link.call.function }, link.call.span[1])),
+    ...calls.flatMap((ref) => enteredFunctions(program, ref)).flatMap((helper) => testsOf(helper)),
+  ];
+  return { calls, effects, tests };
+}
+
+function doubtBefore(program: Program, { calls, effects, tests }: Preceding, origins: readonly Ref[]): string | undefined {
+  // `next(row.status, status)` may keep the stored status.
+  const deciding = [...tests, ...callsAmong(origins).flatMap(argumentsAt)];
+  const tested = deciding.flatMap((test) => originsOf(program, [test]));
+  if (tested.some((ref) => comparesTimes(program, ref))) return 'an earlier comparison may reject older events';
+  if (tested.some((ref) => isProgress(fieldOf(ref)) && isStored(program, ref)))
+    return 'a test of the stored status may reject older events';
+  const getsTime = (effect: SideEffect): boolean =>
+    (effect.operation === 'unknown' || databaseFunctionOf(program, effect) !== undefined) && hasTime(program, argumentsAt(effect.ref));
+  if (effects.some((effect) => maySelectByOrder(program, effect) || hasConditionInValues(effect) || getsTime(effect)))
+    return 'an earlier query may reject older events';
+  const helper = calls.map(({ unit, call }) => unit.callName(call)).find((name) => ORDER_CHECK.test(spacedWords(name)));
+  if (helper !== undefined) return `\`${helper}\` may reject older events`;
+  const mayFetch = (ref: CallRef): boolean =>
+    isFetch(program, ref) ||
+    effects.some((effect) => effect.ref.call === ref.call && effect.callee.library.category === 'http' && effect.operation === 'read') ||
+    (STATE_FETCH.test(ref.unit.callName(ref.call)) && awaitsUnresolved(program, ref));
+  const statuses = origins.filter((ref) => STATE_SUFFIX.test(fieldOf(ref)));
+  // Where the stored value is plainly the event's status, only a fetch that it or a test uses can matter.
+  const isFromEvent = statuses.length > 0 && origins.some((ref) => fieldOf(ref) === 'data');
+  const used = isFromEvent ? callsAmong([...origins, ...tested]) : calls;
+  return used.some(mayFetch) || statuses.some((ref) => isInReply(program, ref))
+    ? 'an earlier request may fetch the current state'
+    : undefined;
+}
+
+function hasTime(program: Program, refs: readonly Ref[]): boolean {
+  return originsOf(program, refs).some((ref) => ORDERING_FIELD.test(fieldOf(ref)));
+}
+
+/** `a < b`, `a - b` or `isAfter(a, b)` of a time and another, or of a time and something stored. The age of a signature is neither. */
+function comparesTimes(program: Program, ref: Ref): boolean {
+  const value = ref.unit.value(ref.id);
+  const isOrder = value?.kind === 'binary' ? /^[<>-]/.test(value.operator) : value?.kind === 'result';
+  if (value === undefined || !isOrder) return false;
+  const sides = operands(ref.unit.facts, value, ['binary', 'receiver', 'argument']).map((id) => ({ ...ref, id }));
+  const times = sides.filter((side) => hasTime(program, [side]));
+  if (times.length !== 1) return times.length > 1;
+  if (value.kind === 'result') return callsAmong([ref]).some((call) => awaitsUnresolved(program, call));
+  const others = originsOf(
+    program,
+    sides.filter((side) => !times.includes(side)),
+  );
+  const isNow = callsAmong(others).some(({ unit, call }) => ['now', 'Date'].includes(unit.callName(call)) && call.arguments.length === 0);
+  return !isNow && others.some(({ unit, id }) => unit.value(id)?.kind !== 'constant');
+}

@@ -1,0 +1,68 @@
+/** Whether a value in a handler comes from the event, the store or a fetch. */
+import { stateSenders } from '../../catalog/index.ts';
+import { search } from '../../link/dataflow/index.ts';
+import { HANDLING_TABLE, REQUEST_READER, WEBHOOK_HINT } from '../../link/heuristics/index.ts';
+import { ALIAS, CONTENTS, EXPRESSION, functionBody, operands, returnsOf, type Edges } from '../../link/ir/index.ts';
+import { argumentInFrame, fieldIn, fieldsOf, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { awaitsUnresolved } from '../../models/calls/index.ts';
+import { enteredFunctions, normaliseColumnName, sideEffectsAt, tableNameOf, type SideEffect } from '../../models/side-effects/index.ts';
+
+const PARTS: Edges = [...EXPRESSION, ...CONTENTS, 'element', 'rest'];
+const HOLDERS: Edges = [...ALIAS, 'member', 'element', 'rest', 'receiver'];
+
+/** The values and what they are computed from, through helpers and their parameters. The keys of an awaited lookup are left out. */
+export function originsOf(program: Program, starts: readonly Ref[], edges = PARTS): readonly Ref[] {
+  const next = (ref: Ref): readonly Ref[] => {
+    const { unit } = ref;
+    const value = unit.value(ref.id);
+    if (value === undefined) return [];
+    if (value.kind === 'parameter') return [argumentInFrame(ref, value) ?? []].flat();
+    const field = value.kind === 'member' && fieldIn(fieldsOf(program, { ...ref, id: value.object }), String(value.property));
+    if (field) return [field.ref];
+    const call = unit.callOf(ref.id);
+    const returned = (call ? enteredFunctions(program, { ...ref, call }) : []).flatMap(({ unit: inner, function: fn, frame }) =>
+      returnsOf(functionBody(inner, fn)).flatMap(({ value: id }) => (id === undefined ? [] : { unit: inner, id, frame })),
+    );
+    const parts = operands(unit.facts, value, call?.used === 'awaited' ? ['receiver'] : edges);
+    return [...returned, ...parts.map((id) => ({ ...ref, id }))];
+  };
+  return search(starts, { next, key: refKeys(), maxNodes: 'summaries.sideEffectCalls' }).visited;
+}
+
+export const fieldOf = ({ unit, id }: Ref): string => normaliseColumnName(unit.identifier(id) ?? '');
+
+export function callsAmong(refs: readonly Ref[]): readonly CallRef[] {
+  return refs.flatMap(({ unit, id, frame }) => [unit.callOf(id) ?? []].flat().map((call) => ({ unit, call, frame })));
+}
+
+/** Whether the value is part of a stored row, other than a record of handled events. */
+export function isStored(program: Program, ref: Ref): boolean {
+  return callsAmong(originsOf(program, [ref], HOLDERS)).some((source) => {
+    const [effect] = sideEffectsAt(program, source);
+    if (effect === undefined)
+      return (
+        awaitsUnresolved(program, source) && ![REQUEST_READER, WEBHOOK_HINT].some((name) => name.test(source.unit.callName(source.call)))
+      );
+    return isOnStore(effect) && !HANDLING_TABLE.test(tableNameOf(effect) ?? '');
+  });
+}
+
+/** Whether the value is part of another service's reply. */
+export function isInReply(program: Program, ref: Ref): boolean {
+  return callsAmong(originsOf(program, [ref], HOLDERS)).some((source) => !sideEffectsAt(program, source).every(isOnStore));
+}
+
+const isOnStore = ({ callee }: SideEffect): boolean => ['database', 'cache'].includes(callee.library.category);
+
+/** Whether the call asks a provider for the current state. */
+export function isFetch(program: Program, ref: CallRef): boolean {
+  const { unit, call } = ref;
+  const callee = unit.callee(call);
+  const method = `${unit.identifier(unit.receiverId(call)) ?? ''}.${unit.callName(call)}`;
+  const isListed = stateSenders.some(({ fetches, packages }) =>
+    callee?.kind === 'import'
+      ? fetches.includes(callee.name) && packages.some((name) => callee.specifier.startsWith(name))
+      : fetches.includes(method),
+  );
+  return isListed && enteredFunctions(program, ref).length === 0;
+}
