@@ -41,7 +41,7 @@ function scenarioOf(histories: readonly [readonly [StateEvent, StateEvent], ...H
     },
   });
   return {
-    rule: 'no-wall-clock-ordering',
+    rule: 'no-stale-event-write',
     flawed,
     advised: ['advised'],
     prepare: (context) => {

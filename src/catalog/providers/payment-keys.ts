@@ -1,5 +1,5 @@
 /** What each payment provider deduplicates on. It ignores any other field or header. The facts come from its docs; none was called. */
-import type { Note } from './schema.ts';
+import type { Note } from '../schema.ts';
 
 export interface PaymentKey {
   readonly provider: string;

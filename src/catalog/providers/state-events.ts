@@ -1,5 +1,5 @@
 /** The webhooks that carry an object's state, and how a receiver can tell which state is the newest. An unset fact is not verified. */
-import type { Evidence } from './schema.ts';
+import type { Evidence } from '../schema.ts';
 
 /** A subscription's creation or update, a payment's failure, or a message's status. */
 export type StateKind = 'subscription' | 'payment' | 'delivery';

@@ -1,12 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { assert, describe, expect, it } from 'vitest';
-import { changesBetween } from '../../bench/rewrites/changes.ts';
-import { rewrites } from '../../bench/rewrites/kinds/index.ts';
-import { rewritten } from '../../bench/rewrites/rewrite.ts';
-import { readCases } from '../support/cases.ts';
-import { runCase } from '../support/run-case.ts';
+import { changesBetween } from '../../../bench/rewrites/changes.ts';
+import { rewrites } from '../../../bench/rewrites/kinds/index.ts';
+import { rewritten } from '../../../bench/rewrites/rewrite.ts';
+import { readCases } from '../../support/cases.ts';
+import { runCase } from '../../support/run-case.ts';
 
-const cases = readCases(fileURLToPath(new URL('../../fixtures/rules', import.meta.url)));
+const cases = readCases(fileURLToPath(new URL('../../../fixtures/rules', import.meta.url)));
 
 describe('code that moves into a local function', () => {
   it.each([

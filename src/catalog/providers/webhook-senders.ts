@@ -1,5 +1,5 @@
 /** Who sends webhooks, how a receiver verifies them, and whether they are sent again. */
-import type { DeliveryFacts } from './schema.ts';
+import type { DeliveryFacts } from '../schema.ts';
 
 export interface WebhookSender extends DeliveryFacts {
   /** The headers that carry the signature, in lower case. */
