@@ -4,7 +4,7 @@ import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../s
 import type { ClockDecision, Note } from '../../src/link/program-facts.ts';
 import { undecidedClocks } from '../shared/judges/undecided-clocks.ts';
 
-export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'page' | 'monotonicAcross';
+export type MessageId = 'order' | 'lastWriteWins' | 'version' | 'watermark' | 'cursor' | 'page' | 'tie' | 'monotonicAcross';
 
 const MESSAGES: Partial<Record<ClockDecision['decides'], MessageId>> = {
   order: 'order',
@@ -82,6 +82,11 @@ export default defineRule<object, MessageId>({
       why: TIES,
       fix: '{advice}',
     },
+    tie: {
+      what: 'These messages get the same {name}, and a query relies on it for their order.',
+      why: 'The database returns equal times in any order, so an answer can come before its question.',
+      fix: cures.tieBreak.fix,
+    },
     monotonicAcross: {
       what: 'Monotonic times in {name} are compared across processes.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
@@ -102,6 +107,7 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     return [holds(location, HARMLESS[harmless])];
   }
   const name = quoted(subject);
+  if (site.isTie === true) return [breaks(location, 'tie', { subject, name }, { severity: 'medium', related: readings })];
   if (site.fromRows === true) return [judgeCursor(site)];
   const ofWallClock = MESSAGES[decides];
   if (ofWallClock === undefined) return [];

@@ -47,6 +47,28 @@ hotspots:
 `;
 const ID = '5d2e3103b82798951771ff0ddb2ef439';
 
+const CHAT = `import { app, db } from './app.js';
+app.post('/chat', async ({ body: { chatId } }, res) => {
+  const createdAt = new Date();
+  await db.streamMessage.createMany({ data: [{ chatId, role: 'user', createdAt }, { chatId, role: 'bot', createdAt }] });
+  res.json(await db.streamMessage.findMany({ where: { chatId }, orderBy: { createdAt: 'asc' } }));
+});
+`;
+/** Written by 0.13.0, which asked whether one clock stamps the messages. */
+const ONE_CLOCK = `version: 1
+hotspots: # section 6a5ec6cf
+  cf3052abb741041544756e495b9135a1:
+    answer: yes
+    why: One server stamps them
+    expires: 2099-01-01
+    by: team # cf3052ab
+    on: 2027-01-02
+    places:
+      - at: src/main.js:4
+        digest: 2:b03aaba6b339058e.0cd59f.7629.97ee.3d0433.739668.5152a93715c9.112a95cd..166.1.1.0.52.0.102.0.4f53.24d7c99a.ed65c0.79a9d4.9d0dd9.c9faf3.5152a93715c921b3.28.1.1. # cf3052ab
+    # end of cf3052ab
+`;
+
 const shop = (files: Record<string, string>) =>
   scratch({
     '.git/': '',
@@ -129,6 +151,14 @@ describe('an answer to a hotspot that a new kind of finding replaces', () => {
     expect(await state()).toBe('open');
     await answer(root, '75bd27d8', '--rechecked');
     expect(await state()).toBe('settled');
+  });
+
+  it('is asked again where messages share a time', async () => {
+    const root = shop({ 'src/main.js': CHAT, 'design-review.yml': ONE_CLOCK });
+    const place = async () => placesOf(await reviewOf(root)).find(({ id }) => id.startsWith('cf3052ab'));
+    expect(await place()).toMatchObject({ state: 'open', note: expect.stringMatching(/^Reopened: a new kind.*One server/) });
+    await answer(root, 'cf3052ab', '--rechecked');
+    expect(await place()).toMatchObject({ state: 'settled' });
   });
 
   it('passes on a cover, unless its risk was rejected', async () => {

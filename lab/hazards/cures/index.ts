@@ -12,6 +12,7 @@ import { paging } from './paging.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
 import { storeForms } from './store-forms.ts';
+import { tiedMessages } from './tied-messages.ts';
 import { writes } from './writes.ts';
 
 /** By id. Importing this needs no server. */
@@ -27,6 +28,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...paging,
   cursor,
   marks,
+  'tied-messages': tiedMessages,
   'job-table': jobTable,
   'job-payment': jobPayment,
   'key-for-period': keyForPeriod,

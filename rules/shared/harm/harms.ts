@@ -59,6 +59,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-wall-clock-ordering/lastWriteWins': harm('write', 0.25, 'clock skew can let an older write win'),
   'no-wall-clock-ordering/watermark': harm('write', 0.25, 'rows behind the watermark are never read'),
   'no-wall-clock-ordering/page': harm('write', 0.25, 'rows that share a time are on no page'),
+  'no-wall-clock-ordering/tie': harm('write', 0.25, 'messages that share a time are read in any order'),
   'no-wall-clock-ordering/cursor': harm('write', 0.25, 'rows at or behind the cursor are never read'),
 
   'require-fencing': harm('write', 0.25, '{call} can run after the lock is lost'),

@@ -73,6 +73,14 @@ export function isWriteTime(name: string): boolean {
 }
 /** A log whose order decides an outcome, even if it is not replayed. */
 export const DECIDING_LOG = heuristic(/ (ledger|outbox|stream|bids?|eventlogs?) /, [' ledger entries '], [' status history ']);
+/** By `tableKey`. A chat's members have a role too, but no order. */
+export const CHAT_TABLE = heuristic(
+  /(message|msg|(?<!re)turn|chat|conversation|transcript)s?(history|log)?(table)?$/,
+  ['coachmessage', 'chathistory'],
+  ['chatmember', 'rolehistory', 'messageevent'],
+);
+export const SPEAKER_COLUMN = heuristic(/^(role|sender(type|role)?|speaker|direction|isuser|isbot)$/, ['role'], ['status']);
+export const PARENT_KEY = heuristic(/.(id|key|code)$|^phone/, ['threadid'], ['id']);
 /** A log that is kept for people to read. */
 export const AUDIT_LOG = heuristic(/ (audit|analytics|activity|login|security|usage) /, [' audit events '], [' order events ']);
 /** A function whose whole purpose is to put changes in order. */

@@ -169,10 +169,15 @@ export function insertedValue(sql: string, column: RegExp): string | undefined {
 }
 
 /** The columns of an INSERT with the values of its first row, as written. */
-export const insertedValues = memoiseByText((sql): readonly ColumnValue[] => {
+export const insertedValues = (sql: string): readonly ColumnValue[] => insertedRows(sql)[0] ?? [];
+
+export const insertedRows = memoiseByText((sql): readonly (readonly ColumnValue[])[] => {
   const insert = queriesIn(sql).find((query) => hasClause(query, 'values'));
-  const [columns = [], values = []] = clausesOf(insert, 'into', 'values').map(({ tokens }) => listIn(tokens()));
-  return columns.flatMap((column, index) => columnValue(sql, column, values[index] ?? []));
+  const [into = [], rows = []] = clausesOf(insert, 'into', 'values').map(({ tokens }) => tokens());
+  const columns = listIn(into);
+  return splitTokens(rows)
+    .map(listIn)
+    .map((values) => columns.flatMap((column, index) => columnValue(sql, column, values[index] ?? [])));
 });
 
 /** The items in the first pair of brackets. */

@@ -5,6 +5,7 @@ export {
   allAssignments,
   assignments,
   firstTable,
+  insertedRows,
   insertedValue,
   insertedValues,
   parseSql,
@@ -17,6 +18,7 @@ export {
   whereClause,
   type ColumnValue,
 } from './clauses.ts';
+export { columnsOfMigrations, joinedTable, listedIn } from './columns.ts';
 export { withoutComments, withoutCommentsIfSql } from './comments.ts';
 export { comparisonsIn } from './comparisons.ts';
 export { effectOfStatement } from './effect.ts';
@@ -75,7 +77,7 @@ export {
 export { negatesTest, nullTestsIn } from './null-tests.ts';
 export { isArithmeticOperand } from './operands.ts';
 export { boundColumns, placeholderIndexAt } from './placeholders.ts';
-export { keysOfPrismaSchema } from './prisma-schema.ts';
+export { fieldsOfPrismaModel, keysOfPrismaSchema } from './prisma-schema.ts';
 export { SELECT_ONE } from './probes.ts';
 export { clausesOf, queriesIn, writesIn } from './queries.ts';
 export { regionsOf } from './regions.ts';

@@ -1,21 +1,23 @@
-/** The unique keys of a Prisma schema. */
-import { schemaName, type UniqueKey } from './migrations.ts';
+/** The fields and unique keys of a Prisma schema. */
+import { schemaName, tableKey, type UniqueKey } from './migrations.ts';
 
 /** Gives each key twice: under the names of the client, and under those of the database (`@map`). */
 export function keysOfPrismaSchema(schema: string): readonly UniqueKey[] {
-  const models = schema
-    .replaceAll(/\/\/.*/g, '')
-    .split(/^[ \t]*model[ \t]+(?=\w+\s*\{)/m)
-    .slice(1);
-  return models.flatMap((model) => {
+  return modelsOf(schema).flatMap(([model, lines]) => keysOfModel(model, lines));
+}
+
+/** The name of each field, and the rest of its line. */
+export function fieldsOfPrismaModel(schema: string, table: string): readonly (readonly [string, string])[] {
+  const [, lines = []] = modelsOf(schema).find(([model]) => tableKey(model) === table) ?? [];
+  return lines.map((line) => [schemaName(firstWord(line)), line.replace(/^\w+\s+/, '')]);
+}
+
+function modelsOf(schema: string): readonly (readonly [name: string, lines: readonly string[]])[] {
+  const [, ...models] = schema.replaceAll(/\/\/.*/g, '').split(/^[ \t]*model[ \t]+(?=\w+\s*\{)/m);
+  return models.map((model) => {
     const [body = ''] = model.split(/^[ \t]*\}/m);
-    return keysOfModel(
-      firstWord(model),
-      body
-        .split(/[\r\n]/)
-        .slice(1)
-        .map((line) => line.trim()),
-    );
+    const [, ...lines] = body.split(/[\r\n]/);
+    return [firstWord(model), lines.map((line) => line.trim())];
   });
 }
 

@@ -153,7 +153,7 @@ function namesAndStrings(unit: FileUnit, ids: readonly ValueId[]): readonly stri
 }
 
 /** Returns `db` and `events` for `db('events').insert(…)`. */
-function receiverNames(unit: FileUnit, call: CallEvent): readonly string[] {
+export function receiverNames(unit: FileUnit, call: CallEvent): readonly string[] {
   return namesAndStrings(unit, sourcesOf(unit, unit.receiverId(call), { edges: ['member', 'callee', 'argument'] }).ids);
 }
 

@@ -1,0 +1,108 @@
+/** Messages of one chat that are stored with one time, and read in the order of that time alone. */
+import { unitsInScope } from '../../link/callgraph/index.ts';
+import { sourcesOf } from '../../link/dataflow/index.ts';
+import { PARENT_KEY } from '../../link/heuristics/index.ts';
+import { contains, isSameSyntax, locate, OPERATOR, variableReadBy, type FileUnit, type Span, type ValueId } from '../../link/ir/index.ts';
+import type { ClockDecision } from '../../link/program-facts.ts';
+import { schemaName } from '../../link/sql/index.ts';
+import { callees, type Program } from '../../link/values/index.ts';
+import { clockReadingAt, derivationOf, type ClockReading } from '../../models/clock/index.ts';
+import type { Operand } from '../../models/side-effects/index.ts';
+import { hasMemberAccess } from '../clocks/index.ts';
+import { declaredColumns } from '../tables/index.ts';
+import { batchesIn, type Batch, type Row } from './batches.ts';
+import { readersIn, type Reader } from './readers.ts';
+
+/** In PostgreSQL, these stand still during a transaction. */
+const STORE_TIME = /(?<!\.)\bnow ?\(\)|current_timestamp|defaultNow|unixepoch/i;
+/** Prisma and Drizzle read the clock for each statement. */
+const CLIENT_TIME = /@default\(now\(\)\)|=> (?:new Date|Date\.now)\(\)/;
+const RANDOM_DEFAULT = /(?:@default\(|random_?)uuid ?\(4?\)|uuid_generate_v4|defaultRandom|nanoid|cuid\(2\)/i;
+
+export function tiesIn(program: Program, unit: FileUnit): readonly ClockDecision[] {
+  const ties = batchesIn(program, unit).flatMap((batch): readonly ClockDecision[] => {
+    const readers = unitsInScope(program, unit)
+      .flatMap((file) => readersIn(program, file))
+      .filter((reader) => reader.table === batch.table && readsTogether(batch, reader) && leavesTie(program, batch, reader));
+    if (readers[0] === undefined) return [];
+    const readings = readers.map(({ location }) => ({ location, message: 'sorted by that time here' }));
+    const location = locate(unit, batch.statement.ref.call.span);
+    return [{ location, clock: 'wall', decides: 'order', isTie: true, subject: readers[0].time, readings }];
+  });
+  // Several callers may pass their rows to one insert.
+  return [...new Map(ties.map((tie) => [tie.location.start.offset, tie])).values()];
+}
+
+/** A broadcast has one row for each thread, so no reader gets two of them. */
+function readsTogether({ rows, table, statement }: Batch, { keys, parent }: Reader): boolean {
+  const columns = rows.flatMap(({ fields }) => [...fields.keys()]);
+  const parentKeys = columns.filter((name) => PARENT_KEY.test(name));
+  const isShared = (name: string): boolean => hasOneValue(rows, name);
+  const tested = keys.filter((name) => columns.includes(name));
+  if (!tested.every(isShared)) return false;
+  const isNested = table !== statement.table;
+  if (isNested || tested.length > 0) return true;
+  if (parent === undefined) return keys.length === 0 && parentKeys.length === 0;
+  const named = parentKeys.filter((name) => `${parent}id`.endsWith(name));
+  return parentKeys.length > 0 && (named.length > 0 ? named : parentKeys).every(isShared);
+}
+
+function hasOneValue(rows: readonly Row[], column: string): boolean {
+  const first = rows[0]?.fields.get(column);
+  return rows.every(({ fields, each }) => {
+    const own = fields.get(column);
+    if (typeof own !== 'object' || typeof first !== 'object') return own !== undefined && own === first;
+    const { unit, id } = own;
+    const varies = sourcesOf(unit, id, { edges: ['member', ...OPERATOR] }).values.some((value) => {
+      const isFixed = value.kind === 'member' ? typeof value.property === 'string' : /^(?:constant|this|variable|import)$/.test(value.kind);
+      return each !== undefined && contains(each, value.span) && !isFixed;
+    });
+    const isOneVariable = (a: ValueId, b: ValueId): boolean =>
+      variableReadBy(unit, a) !== undefined && variableReadBy(unit, a) === variableReadBy(unit, b);
+    return !varies && unit === first.unit && isSameSyntax(unit, id, first.id, isOneVariable);
+  });
+}
+
+function leavesTie(program: Program, batch: Batch, { time, tieBreaks, sortedAgainBy }: Reader): boolean {
+  const declared = declaredColumns(program, batch.statement.ref.unit, batch.table);
+  const laterKeys = sortedAgainBy.filter((name) => declared.has(name) || batch.rows.some(({ fields }) => fields.has(name)));
+  const isRandom = (name: string): boolean =>
+    batch.rows.every(({ fields }) => isRandomId(program, fields.get(name) ?? declared.get(name) ?? ''));
+  return [...tieBreaks, ...laterKeys].every(isRandom) && sharesTime(program, batch, schemaName(time), declared.get(schemaName(time)));
+}
+
+function isRandomId(program: Program, value: Operand): boolean {
+  if (typeof value === 'string') return RANDOM_DEFAULT.test(value);
+  const call = value.unit.callOf(value.id);
+  // The first version of cuid counts upwards.
+  if (call === undefined || value.unit.callName(call) === 'cuid') return false;
+  if (value.unit.callName(call) === 'randomUUID') return true;
+  return callees(program, { ...value, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'random');
+}
+
+function sharesTime(program: Program, { rows, spansStatements }: Batch, column: string, declaration = ''): boolean {
+  const times = rows.map(({ fields }) => fields.get(column));
+  if (times.every((time) => time === undefined))
+    return CLIENT_TIME.test(declaration) ? spansStatements !== true : STORE_TIME.test(declaration);
+  if (times.every((time) => typeof time === 'string')) return times.every((time) => time.replace(STORE_TIME, '') === '');
+  const readings = times.flatMap((time) => plainReading(program, time) ?? []);
+  const [first] = readings;
+  if (first === undefined || readings.length < rows.length) return false;
+  if (readings.some(({ unit, call }) => unit !== first.unit || call.function !== first.call.function)) return false;
+  // Readings fall in one millisecond unless the code waits between them.
+  const offsets = readings.flatMap(({ call: { span } }, index) => {
+    const { each = span } = rows[index] ?? {};
+    return contains(each, span) ? each : span;
+  });
+  const between: Span = [Math.min(...offsets), Math.max(...offsets)];
+  return !first.unit.facts.values.some(({ kind, span: [, end] }) => kind === 'awaited' && contains(between, [end, end]));
+}
+
+/** A clock reading with no offset and no alternative. */
+function plainReading(program: Program, time: Operand | undefined): ClockReading | undefined {
+  if (typeof time !== 'object') return undefined;
+  const { unit, id } = time;
+  const isChanged = derivationOf(unit, [id]).some((step) => unit.callOf(step) === undefined || hasMemberAccess(unit, step, /^set/));
+  const reading = isChanged ? undefined : clockReadingAt(program, unit, id);
+  return reading?.shifted === false && !reading.saved ? reading : undefined;
+}
