@@ -7,6 +7,7 @@ import { methodCalls, usesIn, usesOfValue, type CallEvent, type FileUnit, type V
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { argument, exportNamed, possibleValuesOf } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
+import { senderVerifiedBy } from '../../../models/entries/index.ts';
 import { isWholeNestApplication } from '../../../models/summaries/index.ts';
 import type { Client } from '../model/client.ts';
 import { fieldHolding, isAssignedToMember } from '../model/syntax.ts';
@@ -131,4 +132,17 @@ function isInUnreadField(program: Program, { unit, call }: CallRef): boolean {
   if (field === undefined || program.files === undefined) return false;
   const readsField = ({ facts }: FileUnit): boolean => facts.values.some((value) => value.kind === 'member' && value.property === field);
   return !readsField(unit) && !usesIn(unit).has(call.result) && !allUnits(program).some(readsField);
+}
+
+/** `paddle.webhooks.unmarshal(…)`, which sends nothing. */
+export function verifiesSignatures(program: Program, { creation, value }: Client): boolean {
+  const verifies = (unit: FileUnit, call: CallEvent): boolean => {
+    const part = senderVerifiedBy({ unit, call }) && unit.value(unit.receiverId(call));
+    const owners = part?.kind === 'member' ? possibleValuesOf(program.evaluate({ unit, id: part.object })) : [];
+    return owners.some((owner) => owner.is === 'library' && owner.creation?.call === creation.call);
+  };
+  return (
+    value.library.category === 'vendor' &&
+    unitsInScope(program, creation.unit).some((unit) => unit.facts.calls.some((call) => verifies(unit, call)))
+  );
 }

@@ -15,6 +15,7 @@ import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
 import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
+import { verifiesSignatures } from '../exemptions/unused-clients.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
@@ -99,6 +100,8 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (deadline.kind === 'unknown' && dependsOnUrl(client, outcome)) {
     return clientExemption(program, client, facts, uses) ?? { ...deadline, open: 'url' };
   }
+  if (deadline.kind === 'none' && uses.length === 0 && verifiesSignatures(program, client))
+    return { kind: 'unknown', reason: 'it is only seen to verify signatures' };
   if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, use))) {
     return { kind: 'set', coverage: 'attempt', how: 'every known call has its own timeout' };
   }
