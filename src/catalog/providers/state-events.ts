@@ -1,7 +1,7 @@
 /** The webhooks that carry an object's state, and how a receiver can tell which state is the newest. An unset fact is not verified. */
 import type { Evidence } from '../schema.ts';
 
-/** A subscription's creation or update, a payment's failure, or a message's status. */
+/** A subscription's change other than its end, a payment's failure, or a message's status. */
 export type StateKind = 'subscription' | 'payment' | 'delivery';
 
 export interface StateSender {
@@ -27,11 +27,11 @@ export const stateSenders: readonly StateSender[] = [
     title: 'Stripe',
     packages: ['stripe'],
     events: {
-      subscription: ['customer.subscription.created', 'customer.subscription.updated'],
+      subscription: ['customer.subscription.created', 'customer.subscription.updated', 'invoice.payment_failed'],
       payment: ['payment_intent.payment_failed', 'charge.failed'],
     },
     time: { fields: ['created'], resolution: 'seconds' },
-    fetches: ['subscriptions.retrieve', 'subscriptions.list', 'paymentIntents.retrieve', 'charges.retrieve'],
+    fetches: ['subscriptions.retrieve', 'subscriptions.list', 'paymentIntents.retrieve', 'charges.retrieve', 'invoices.retrieve'],
     order: 'any',
     evidence: [
       { kind: 'types', version: '23.4.0' },
@@ -42,7 +42,10 @@ export const stateSenders: readonly StateSender[] = [
     title: 'Paddle',
     packages: ['@paddle/'],
     events: {
-      subscription: ['Created', 'Updated', 'Activated'].flatMap((name) => [`subscription.${name.toLowerCase()}`, `Subscription${name}`]),
+      subscription: ['Created', 'Updated', 'Activated', 'Paused', 'Resumed'].flatMap((name) => [
+        `subscription.${name.toLowerCase()}`,
+        `Subscription${name}`,
+      ]),
       payment: ['transaction.payment_failed', 'TransactionPaymentFailed'],
     },
     time: { fields: ['occurred_at', 'occurredAt'], resolution: 'fine' },
@@ -57,7 +60,7 @@ export const stateSenders: readonly StateSender[] = [
   {
     title: 'Lemon Squeezy',
     packages: ['@lemonsqueezy/'],
-    events: { subscription: ['subscription_created', 'subscription_updated'] },
+    events: { subscription: ['created', 'updated', 'paused', 'unpaused', 'resumed'].map((name) => `subscription_${name}`) },
     time: { fields: ['updated_at'] },
     fetches: ['getSubscription', 'listSubscriptions'],
     evidence: [{ kind: 'types', version: '4.0.0' }],
@@ -66,7 +69,10 @@ export const stateSenders: readonly StateSender[] = [
     title: 'Polar',
     packages: ['@polar-sh/'],
     events: {
-      subscription: ['Created', 'Updated', 'Active'].flatMap((name) => [`subscription.${name.toLowerCase()}`, `onSubscription${name}`]),
+      subscription: ['Created', 'Updated', 'Active', 'Uncanceled'].flatMap((name) => [
+        `subscription.${name.toLowerCase()}`,
+        `onSubscription${name}`,
+      ]),
     },
     time: { fields: ['timestamp', 'modified_at', 'modifiedAt'], resolution: 'fine' },
     fetches: ['subscriptions.get', 'subscriptions.list', 'customers.getState', 'customers.getStateExternal'],
@@ -79,7 +85,10 @@ export const stateSenders: readonly StateSender[] = [
   {
     title: 'Razorpay',
     packages: ['razorpay'],
-    events: { subscription: ['subscription.activated', 'subscription.updated'], payment: ['payment.failed'] },
+    events: {
+      subscription: ['activated', 'updated', 'halted', 'paused', 'resumed'].map((name) => `subscription.${name}`),
+      payment: ['payment.failed'],
+    },
     time: { fields: ['created_at'], resolution: 'seconds' },
     fetches: ['subscriptions.fetch', 'subscriptions.all', 'payments.fetch', 'orders.fetch', 'orders.fetchPayments'],
     order: 'any',

@@ -7,17 +7,39 @@ export const ENTITLEMENT_COLUMN = heuristic(
   ['subscriptionid'],
 );
 /** The status of these rows is that of the handler's own work. */
-export const HANDLING_TABLE = heuristic(/event|webhook|inbox|outbox|idempoten|processed|job/i, ['stripe_events'], ['deliveries']);
+export const HANDLING_TABLE = heuristic(
+  /(?:event|job)(?!_?(?:ticket|regist|booking|order|payment|post))|webhook|inbox|outbox|idempoten|processed/i,
+  ['stripe_events'],
+  ['deliveries', 'eventTicket'],
+);
 export const UNPAID_STATUS = heuristic(/fail|cancel|declin/i, ['payment_failed'], ['paid']);
 export const SETTLED_STATUS = heuristic(/^(?:paid|succe|complete|captured|confirmed|delivered)/i, ['succeeded'], ['unpaid']);
-/** An end that no later event undoes, or the progress of the handler itself. */
-export const NO_ENTITLEMENT_STATUS = heuristic(/^(?:cancel|expired|process|handled)/i, ['canceled', 'processed'], ['active']);
+export const EARLY_STATUS = heuristic(
+  /pend|open|new|creat|init|process|wait|requir|unpaid|draft|queue|accept|^sen[dt]|fail|declin/i,
+  ['pending'],
+  ['shipped'],
+);
+/** A subscription's status that a later event can change. */
+export const PASSING_STATUS = heuristic(
+  /activ|trial|due|pause|halt|hold|suspend|grace|paid|subscribed|^(?:pro|premium)$/i,
+  ['past_due'],
+  ['canceled', 'done'],
+);
+export const ENDED_STATUS = heuristic(/^(?:cancell?ed|(?:incomplete_)?expired)$/, ['canceled'], ['paused']);
+export const LAST_REPORT = heuristic(/^(?:(?:un)?delivered|failed|read)$/, ['delivered'], ['sent']);
+export const EVENT_NAME_FIELD = heuristic(/^(?:type|event_?(?:type|name)?)$/i, ['eventType'], ['name']);
+/** The part of a provider's record that the application fills. */
+export const CUSTOM_DATA = heuristic(/^(?:metadata|custom_?data|notes)$/i, ['customData'], ['data']);
 export const ORDERING_FIELD = heuristic(
   /^created|occurred|modified|updated|synced|timestamp|(?:event|webhook)\w*(?:at|time|created|ts|date)|periodend|sequence|rank|(?:cancell?ed|ended|paid|delivered)at/,
   ['lasteventat', 'currentperiodend'],
   ['lasteventid', 'version'],
 );
-export const FINAL_MARK = heuristic(/^(?:is)?(?:cancell?ed|ended|paid|delivered)(?:at)?$/, ['ispaid', 'canceledat'], ['amountpaid']);
+export const FINAL_MARK = heuristic(
+  /^(?:is)?(?:cancell?ed|ended|paid|captured|fulfilled|delivered)(?:at)?$/,
+  ['ispaid', 'canceledat'],
+  ['amountpaid'],
+);
 export const ORDER_CHECK = heuristic(
   / (?:stale|out of order|outdated|newer|older|transition|superseded?|regress\w*|rank|terminal|should apply) /,
   [' is stale event '],

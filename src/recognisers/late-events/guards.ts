@@ -2,6 +2,7 @@
 import { callersOf, functionOf } from '../../link/callgraph/index.ts';
 import { madeOf, search } from '../../link/dataflow/index.ts';
 import {
+  EARLY_STATUS,
   FINAL_MARK,
   HANDLING_TABLE,
   ORDER_CHECK,
@@ -13,7 +14,7 @@ import {
 } from '../../link/heuristics/index.ts';
 import { ALIAS, argumentIds, contains, isBefore, literalProperties, operands } from '../../link/ir/index.ts';
 import type { EventWrite } from '../../link/program-facts.ts';
-import { textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { fieldsOf, stringOf, textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { awaitsUnresolved, callsRunNow } from '../../models/calls/index.ts';
 import {
   argumentsAt,
@@ -33,11 +34,15 @@ export function guardOf(program: Program, handler: Handler, write: ReachedEffect
   const { effect } = write;
   const origins = originsOf(program, state.values);
   if (hasFetch(program, origins))
-    return origins.some((ref) => fallsBack(program, ref)) ? { doubt: 'the state is fetched only on some paths' } : 'fetched';
+    return origins.some((ref) => fallsBack(program, ref) || isEventStatus(program, ref))
+      ? { doubt: 'the state is fetched only on some paths' }
+      : 'fetched';
   if (effect.filter.some((test) => testsFineTime(program, handler, effect, test))) return 'event-time';
   if (handler.kind !== 'subscription' && effect.filter.some((test) => movesForward(program, test))) return 'forward';
   if (maySelectByOrder(program, effect) || hasUnreadCondition(program, effect) || hasConditionInValues(effect))
     return { doubt: "the write's condition may reject older events" };
+  if (handler.event === 'charge.failed' && /charge/i.test([tableNameOf(effect), ...effect.filter.map(({ column }) => column)].join()))
+    return { doubt: 'the row may be that of one charge, whose failure is final' };
   const doubt = doubtBefore(program, precedingOf(program, handler, write), origins);
   return doubt === undefined ? 'none' : { doubt };
 }
@@ -48,6 +53,11 @@ const operandsOf = (program: Program, test: FilterTest): readonly Ref[] =>
     program,
     test.operands.filter((one) => typeof one !== 'string'),
   );
+
+function isEventStatus(program: Program, ref: Ref): boolean {
+  const origins = STATE_SUFFIX.test(fieldOf(ref)) ? originsOf(program, [ref]) : [];
+  return origins.some((one) => fieldOf(one) === 'data') && !hasFetch(program, origins) && !isStored(program, ref);
+}
 
 /** `fetched ?? event.data.object`. */
 function fallsBack(program: Program, ref: Ref): boolean {
@@ -61,20 +71,27 @@ function fallsBack(program: Program, ref: Ref): boolean {
 }
 
 /** The stored time must be earlier than the event's, which replaces it. */
-function testsFineTime(program: Program, { senders }: Handler, { assignments }: SideEffect, test: FilterTest): boolean {
+function testsFineTime(program: Program, { senders }: Handler, { assignments, filter }: SideEffect, test: FilterTest): boolean {
   if (!test.operator.startsWith('<') || test.role === 'unknown') return false;
+  if (test.role === 'alternative' && filter.some(({ role, column }) => role === 'alternative' && column !== test.column)) return false;
   const fields = senders.flatMap(({ time }) => (time?.resolution === 'fine' ? time.fields.map(normaliseColumnName) : []));
   const stored = assignments.filter(({ column }) => normaliseColumnName(column) === test.column).flatMap(({ values }) => values);
   return [operandsOf(program, test), originsOf(program, stored)].every((refs) => refs.some((ref) => fields.includes(fieldOf(ref))));
 }
 
-/** The condition leaves out a success, or takes the earlier statuses from a table. */
+/** The condition leaves out a success, or takes the earlier statuses from a table that never undoes one. */
 function movesForward(program: Program, test: FilterTest): boolean {
   const { column, role, operator, constants } = test;
   if (!STATE_SUFFIX.test(column) || role !== 'required') return false;
-  if (constants !== undefined) return operator === (constants.some((status) => SETTLED_STATUS.test(String(status))) ? '!=' : '=');
-  const isLookup = ({ unit, id }: Ref): boolean => unit.value(id)?.kind === 'member' && unit.identifier(id) === undefined;
-  return operator === '=' && operandsOf(program, test).some((ref) => isLookup(ref) && !isStored(program, ref));
+  if (operator !== '=') return operator === '!=' && constants?.some((status) => SETTLED_STATUS.test(String(status))) === true;
+  if (constants !== undefined) return constants.every((status) => EARLY_STATUS.test(String(status)));
+  const rows = operandsOf(program, test).flatMap((ref) => {
+    const value = ref.unit.value(ref.id);
+    return value?.kind === 'member' && fieldOf(ref) === '' ? fieldsOf(program, { ...ref, id: value.object }) : [];
+  });
+  const listsSuccess = (list: Ref): boolean =>
+    originsOf(program, [list]).some((one) => SETTLED_STATUS.test(stringOf(program, one) ?? fieldOf(one)));
+  return rows.length > 0 && !rows.some(({ key, ref }) => EARLY_STATUS.test(key) && listsSuccess(ref));
 }
 
 function maySelectByOrder(program: Program, effect: SideEffect): boolean {

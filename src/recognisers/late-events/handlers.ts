@@ -1,11 +1,12 @@
 /** The code that runs for one kind of event. It is found by the event's name, so no route is needed. */
 import { stateSenders, type StateKind, type StateSender } from '../../catalog/index.ts';
 import { flowsFrom, foldOperands, madeOf } from '../../link/dataflow/index.ts';
+import { ENDED_STATUS, EVENT_NAME_FIELD, LAST_REPORT } from '../../link/heuristics/index.ts';
 import { argumentId, arrayElements, callsUpTo, contains, innerBlocks, isExit, isNegation, isRegion } from '../../link/ir/index.ts';
 import { literalProperties, nodesIn, presentIds, truthThatEntersThen } from '../../link/ir/index.ts';
 import type { Block, FileUnit, FunctionFacts, Node, Span, ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import { callbacksAt, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { callbacksAt, projectCallees, stringOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
 
 export interface Handler {
   readonly kind: StateKind;
@@ -15,6 +16,8 @@ export interface Handler {
   readonly fn: Omit<FunctionValue, 'is'>;
   /** The calls through the table that lists it. */
   readonly dispatches?: readonly CallRef[];
+  /** The function that names the event, if it only translates it for `fn`. */
+  readonly mapper?: Handler['fn'];
   readonly span: Span;
 }
 
@@ -27,7 +30,7 @@ const EVENTS = KINDS.flatMap((kind) =>
   })),
 );
 
-export function handlersIn(program: Program, unit: FileUnit): readonly Handler[] {
+export const handlersIn = defineQuery((program: Program, unit: FileUnit): readonly Handler[] => {
   const { values, functions, calls } = unit.facts;
   const names = values.map((_, id) => nameOf(unit, id));
   const written = new Set(names);
@@ -54,6 +57,17 @@ export function handlersIn(program: Program, unit: FileUnit): readonly Handler[]
       .map(({ id, span }): Handler => ({ kind: 'delivery', event: '', senders: [sender], span, fn: { unit, function: id } })),
   );
   return [...inBranches, ...inTables, ...ofReports];
+});
+
+/** `const change = translate(event)`. */
+export function callersOfMappersIn(program: Program, unit: FileUnit): readonly Handler[] {
+  return unit.facts.calls.flatMap((call) =>
+    projectCallees(program, { unit, call }).flatMap((callee) =>
+      handlersIn(program, callee.unit)
+        .filter(({ fn }) => fn.unit === callee.unit && fn.function === callee.function)
+        .map((handler) => ({ ...handler, mapper: handler.fn, span: call.span, fn: { unit, function: call.function } })),
+    ),
+  );
 }
 
 function nameOf(unit: FileUnit, id: ValueId | undefined): string {
@@ -76,19 +90,19 @@ export function testsIn(nodes: readonly Node[]): readonly ValueId[] {
 
 /** The nodes of a function, without those that run only for other events. */
 export const nodesRunFor = defineQuery(
-  (_program: Program, fn: FunctionFacts, unit: FileUnit, event: string): ReadonlySet<Node> => {
+  (program: Program, fn: FunctionFacts, unit: FileUnit, event: string): ReadonlySet<Node> => {
     const run = new Set<Node>();
     const reachesEnd = (block: Block): boolean =>
       block.every((node) => {
         run.add(node);
         if (node.kind === 'branch') {
-          const truth = truthFor(unit, node.test, event);
+          const truth = truthFor(program, unit, node.test, event);
           const arms = truth === undefined ? [node.then, node.else] : [truth === truthThatEntersThen(node) ? node.then : node.else];
           return arms.map(reachesEnd).includes(true);
         }
         if (node.kind === 'switch') {
-          const own = node.cases.find(({ test }) => isEvent(unit, test, event) === true);
-          const entered = own ? [own] : node.cases.filter(({ test }) => isEvent(unit, test, event) === undefined);
+          const own = node.cases.find(({ test }) => isEvent(program, unit, test, event) === true);
+          const entered = own ? [own] : node.cases.filter(({ test }) => isEvent(program, unit, test, event) === undefined);
           node.cases.reduce((fallsIn, one) => (fallsIn || entered.includes(one)) && reachesEnd(one.body), false);
         } else if (isRegion(node)) innerBlocks(node).forEach(reachesEnd);
         return !isExit(node);
@@ -99,28 +113,34 @@ export const nodesRunFor = defineQuery(
   { variant: (_program, _fn, _unit, event) => event },
 );
 
-/** False for a name that is spelt like the sender's other events, and undefined for anything else. */
-function isEvent(unit: FileUnit, id: ValueId | undefined, event: string): boolean | undefined {
-  const name = nameOf(unit, id);
+/** False for a name that is spelt like the sender's other events, and for a final status, which is never stale. */
+function isEvent(program: Program, unit: FileUnit, id: ValueId | undefined, event: string): boolean | undefined {
+  if (event !== '' && nameOf(unit, id) === event) return true;
+  const name = stringOf(program, { unit, id }) ?? nameOf(unit, id);
+  if ((event === '' ? LAST_REPORT : ENDED_STATUS).test(name)) return false;
   const spellings = [/^\w+\.[\w.]+$/, /^(?:subscription|order|license)_\w+$/, /^(?:[A-Z][a-z]+){2,}$/];
   return spellings.some((spelling) => spelling.test(event) && spelling.test(name)) ? name === event : undefined;
 }
 
 /** The value of a test while this event is handled, if the event's name decides it. */
-function truthFor(unit: FileUnit, test: ValueId, event: string): boolean | undefined {
+function truthFor(program: Program, unit: FileUnit, test: ValueId, event: string): boolean | undefined {
   return foldOperands<boolean>(unit, test, ['unary', 'choice'], (value, id, truthOf) => {
     if (isNegation(value)) return not(truthOf(value.operand));
     if (value.kind === 'choice' && value.operator === '||') return any(value.options.map(truthOf));
     if (value.kind === 'choice' && value.operator === '&&') return not(any(value.options.map(truthOf).map(not)));
-    if (value.kind === 'binary' && value.operator.startsWith('==')) return isEvent(unit, value.right, event);
-    if (value.kind === 'binary' && value.operator.startsWith('!=')) return not(isEvent(unit, value.right, event));
+    if (value.kind === 'binary' && value.operator.startsWith('==')) return isEvent(program, unit, value.right, event);
+    if (value.kind === 'binary' && value.operator.startsWith('!=')) return not(isEvent(program, unit, value.right, event));
     const call = unit.callOf(id);
     if (call === undefined) return undefined;
-    const prefix = unit.callName(call) === 'startsWith' ? nameOf(unit, argumentId(call, 0)) : '';
+    const method = (['startsWith', 'endsWith', 'includes'] as const).find((name) => name === unit.callName(call));
+    const part = nameOf(unit, argumentId(call, 0));
+    const isOnName = EVENT_NAME_FIELD.test(unit.identifier(unit.receiverId(call)) ?? '');
+    if (method !== undefined && isOnName && part !== '' && /[._]/.test(event)) return event[method](part);
+    const prefix = method === 'startsWith' ? part : '';
     if (event.startsWith(prefix) ? prefix !== '' : prefix.includes('.')) return event.startsWith(prefix);
     const list = ['includes', 'has'].includes(unit.callName(call)) ? unit.receiverId(call) : undefined;
     const elements = arrayElements(unit, unit.callOf(list)?.arguments[0]?.value ?? list) ?? [];
-    return elements.length === 0 ? undefined : any(elements.map((element) => isEvent(unit, element, event)));
+    return elements.length === 0 ? undefined : any(elements.map((element) => isEvent(program, unit, element, event)));
   });
 }
 

@@ -3,7 +3,7 @@ import { stateSenders } from '../../catalog/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { HANDLING_TABLE, REQUEST_READER, WEBHOOK_HINT } from '../../link/heuristics/index.ts';
 import { ALIAS, CONTENTS, EXPRESSION, functionBody, operands, returnsOf, type Edges } from '../../link/ir/index.ts';
-import { argumentInFrame, fieldIn, fieldsOf, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { argumentInFrame, fieldsOf, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { awaitsUnresolved } from '../../models/calls/index.ts';
 import { enteredFunctions, normaliseColumnName, sideEffectsAt, tableNameOf, type SideEffect } from '../../models/side-effects/index.ts';
 
@@ -17,8 +17,9 @@ export function originsOf(program: Program, starts: readonly Ref[], edges = PART
     const value = unit.value(ref.id);
     if (value === undefined) return [];
     if (value.kind === 'parameter') return [argumentInFrame(ref, value) ?? []].flat();
-    const field = value.kind === 'member' && fieldIn(fieldsOf(program, { ...ref, id: value.object }), String(value.property));
-    if (field) return [field.ref];
+    const fields =
+      value.kind === 'member' ? fieldsOf(program, { ...ref, id: value.object }).filter(({ key }) => key === value.property) : [];
+    if (fields.length > 0) return fields.map((field) => field.ref);
     const call = unit.callOf(ref.id);
     const returned = (call ? enteredFunctions(program, { ...ref, call }) : []).flatMap(({ unit: inner, function: fn, frame }) =>
       returnsOf(functionBody(inner, fn)).flatMap(({ value: id }) => (id === undefined ? [] : { unit: inner, id, frame })),

@@ -1,33 +1,34 @@
 /** Writes that replace stored state with that of a webhook's event. */
-import type { StateKind, StateSender } from '../../catalog/index.ts';
-import {
-  ENTITLEMENT_COLUMN,
-  HANDLING_TABLE,
-  NO_ENTITLEMENT_STATUS,
-  STATE_SUFFIX,
-  UNPAID_STATUS,
-  WEBHOOK_ROUTE,
-} from '../../link/heuristics/index.ts';
-import { isBefore, locate, type FileUnit } from '../../link/ir/index.ts';
+import type { StateSender } from '../../catalog/index.ts';
+import { WEBHOOK_ROUTE } from '../../link/heuristics/index.ts';
+import { contains, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { EventWrite } from '../../link/program-facts.ts';
-import { sitesAt } from '../../link/query/index.ts';
-import { stringOf, textOfFile, type Program } from '../../link/values/index.ts';
+import { defineQuery, sitesAt } from '../../link/query/index.ts';
+import { textOfFile, type Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import {
   knownEffectsOfCalls,
-  normaliseColumnName,
   pathOf,
   runsOnFailure,
-  savedEntities,
   tableNameOf,
+  type Assignment,
+  type ReachedEffect,
 } from '../../models/side-effects/index.ts';
-import type { Assignment, SideEffect } from '../../models/side-effects/index.ts';
 import { guardOf } from './guards.ts';
-import { KINDS, handlersIn, runsFor, type Handler } from './handlers.ts';
+import { KINDS, callersOfMappersIn, handlersIn, nodesRunFor, runsFor, type Handler } from './handlers.ts';
+import { originsOf } from './origins.ts';
+import { stateWritten } from './state.ts';
+
+interface Found {
+  readonly write: ReachedEffect;
+  readonly site: EventWrite;
+}
 
 /** One for each kind of event, since one cure serves all its writes. It is the least guarded. */
 export function eventWritesOf(program: Program, unit: FileUnit): readonly EventWrite[] {
-  const found = sitesAt(unit, handlersIn(program, unit), (handler) => writesOf(program, unit, handler));
+  const found = writesIn(program, unit)
+    .filter((one) => !isReportedAtWrite(program, unit, one))
+    .map(({ site }) => site);
   return KINDS.flatMap((kind) => {
     const writes = found.filter((write) => write.kind === kind);
     const unguarded = writes.filter(({ guard }) => guard === 'none');
@@ -38,20 +39,49 @@ export function eventWritesOf(program: Program, unit: FileUnit): readonly EventW
   });
 }
 
-function writesOf(program: Program, unit: FileUnit, handler: Handler): readonly EventWrite[] {
-  const { kind, event, fn, span } = handler;
+const writesIn = defineQuery((program: Program, unit: FileUnit): readonly Found[] => {
   const text = `${unit.path} ${textOfFile(program, unit.path) ?? ''}`;
+  const handlers = [...handlersIn(program, unit), ...(WEBHOOK_ROUTE.test(text) ? callersOfMappersIn(program, unit) : [])];
+  return sitesAt(unit, handlers, (handler) => writesOf(program, unit, handler, text).map(unlessRefetched));
+});
+
+/** The file of the write names the event too. */
+function isReportedAtWrite(program: Program, from: FileUnit, { write, site }: Found): boolean {
+  const { unit, call } = write.effect.ref;
+  const isSame = (other: Found): boolean => other.write.effect.ref.call === call && other.site.kind === site.kind;
+  return unit !== from && writesIn(program, unit).some((other) => isSame(other) && other.site.guard === 'none');
+}
+
+function unlessRefetched({ write, site }: Found, index: number, all: readonly Found[]): Found {
+  const replaces = (later: Found): boolean =>
+    later.site.guard === 'fetched' && tableNameOf(later.write.effect) === tableNameOf(write.effect);
+  const isReplaced = site.guard === 'none' && all.slice(index).some(replaces);
+  return { write, site: isReplaced ? { ...site, guard: { doubt: 'a fetched state may replace it afterwards' } } : site };
+}
+
+/** Behind a mapper, only what it returns for this event counts. */
+function isOfEvent(program: Program, { mapper, event }: Handler, { values }: Assignment): boolean {
+  const fn = mapper?.unit.function(mapper.function);
+  if (mapper === undefined || fn === undefined) return true;
+  const returns = [...nodesRunFor(program, fn, mapper.unit, event)].filter(({ kind }) => kind === 'return');
+  return originsOf(program, values).some(
+    ({ unit, id }) => unit === mapper.unit && returns.some(({ span }) => contains(span, unit.value(id)?.span ?? fn.span)),
+  );
+}
+
+function writesOf(program: Program, unit: FileUnit, handler: Handler, text: string): readonly Found[] {
+  const { kind, event, fn, span } = handler;
   const senders = sendersOf(program, unit, handler, text);
   if (senders.length === 0 && !WEBHOOK_ROUTE.test(text)) return [];
   const mayBeOrdered = senders.length === 0 || senders.some(({ order }) => order === 'attempted');
   const [timeField] = senders.every(({ time }) => time?.resolution === 'fine') ? (senders[0]?.time?.fields ?? []) : [];
   const calls = callsRunNow(fn.unit, fn.function).map((call) => ({ unit: fn.unit, call, frame: fn.frame }));
-  return knownEffectsOfCalls(program, calls, Infinity, (ref) => !runsFor(program, ref, event)).flatMap((write): EventWrite | [] => {
-    const state = runsOnFailure(write) ? undefined : stateWritten(program, write.effect, kind);
-    if (state === undefined) return [];
+  return knownEffectsOfCalls(program, calls, Infinity, (ref) => !runsFor(program, ref, event)).flatMap((write): Found | [] => {
+    const state = runsOnFailure(write) ? undefined : stateWritten(program, write.effect, handler);
+    if (state === undefined || !isOfEvent(program, handler, state)) return [];
     const guard = guardOf(program, { ...handler, senders }, write, state);
     const { ref } = write.effect;
-    return {
+    const site: EventWrite = {
       kind,
       timeField,
       column: state.column,
@@ -59,6 +89,7 @@ function writesOf(program: Program, unit: FileUnit, handler: Handler): readonly 
       location: locate(unit, pathOf(write).findLast((hop) => hop.unit === unit)?.call.span ?? span),
       related: [{ location: locate(ref.unit, ref.call.span), message: "the event's state is written here" }],
     };
+    return { write, site };
   });
 }
 
@@ -69,33 +100,4 @@ function sendersOf(program: Program, unit: FileUnit, { senders, event }: Handler
   if (named.length > 0) return named;
   const dependencies = program.binder.dependenciesAt(program.binder.packageOf(unit.path));
   return senders.filter(({ packages }) => packages.some((start) => dependencies.some((name) => name.startsWith(start))));
-}
-
-/** The status that the write replaces, or else a subscription's plan. */
-function stateWritten(program: Program, effect: SideEffect, kind: StateKind): Assignment | undefined {
-  if (!['overwrite', 'increment'].includes(effect.operation) || HANDLING_TABLE.test(tableNameOf(effect) ?? '')) return undefined;
-  const columns = [...effect.assignments, ...nestedAssignments(program, effect)];
-  const statuses = columns.filter(({ column }) => STATE_SUFFIX.test(column));
-  if (statuses.length === 0 && kind === 'subscription')
-    return columns.find(({ column }) => ENTITLEMENT_COLUMN.test(normaliseColumnName(column)));
-  return statuses.find(({ constant }) => {
-    if (typeof constant !== 'string') return true;
-    if (kind === 'subscription') return !NO_ENTITLEMENT_STATUS.test(constant);
-    return kind === 'payment' ? UNPAID_STATUS.test(constant) : constant.toLowerCase() === 'sent';
-  });
-}
-
-/** `order.payment.status = 'failed'; await order.save()`. */
-function nestedAssignments(program: Program, { ref }: SideEffect): readonly Assignment[] {
-  const { unit, call, frame } = ref;
-  const saved = savedEntities(ref);
-  return (saved.length === 0 ? [] : [...unit.index.memberWrites]).flatMap(([id, writes]) => {
-    const part = unit.value(id);
-    if (part?.kind !== 'member' || !saved.includes(part.object)) return [];
-    return writes.flatMap(({ property, event }) => {
-      if (event.value === undefined || !isBefore(event, call)) return [];
-      const value = { unit, id: event.value, frame };
-      return { column: String(property), values: [value], constant: stringOf(program, value), relative: false };
-    });
-  });
 }

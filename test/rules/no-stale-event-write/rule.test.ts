@@ -31,8 +31,37 @@ const SAVE = `async function save(item) { ${STORE} }`;
 const OLDER = `${ROW} if (row.seen > event.created) return;`;
 const TABLE = `${SAVE} const handlers = { '${UPDATED}': save };`;
 
+const beside = (test: string, rest = '') => route(`if (event.type === '${UPDATED}') console.log(1); if (${test}) ${STORE}`, rest);
+const mapped = (result: string, guard = '') =>
+  route(
+    `const change = translate(event); if (!change) return; ${guard} ${store('change.status')}`,
+    `function translate(event) { switch (event.type) { case 'a.b': return { status: 'paused' }; case '${UPDATED}': return ${result}; } }`,
+  );
+const upsert = (update: string) =>
+  updated(`await db.club.upsert({ where: { id: item.id }, create: { status: item.status }, update: { ${update} } });`);
+const kysely = (more: string) =>
+  updated(
+    `await sql.insertInto('clubs').values({ id: item.id }).onConflict((row) => row.column('id').doUpdateSet({ status: item.status })${more}).execute();`,
+    "import { Kysely } from 'kysely'; const sql = new Kysely({});",
+  );
+const supabase = (ignores: boolean) =>
+  updated(
+    `await createClient().from('clubs').upsert({ id: item.id, status: item.status }, { ignoreDuplicates: ${ignores} });`,
+    "import { createClient } from '@supabase/supabase-js';",
+  );
+const reported = (list: string) => route(`if ([${list}].includes(req.body.MessageStatus)) ${store('req.body.MessageStatus')}`);
+
 const FORMS = {
   finding: {
+    'a failed invoice': on('invoice.payment_failed', store("'past_due'")),
+    'a resumed subscription': on('subscription.resumed', store("'active'"), "import 'razorpay';"),
+    'a mapper': mapped("{ status: 'active' }"),
+    'a part of the name': beside("event.type.endsWith('.updated')"),
+    'an upsert': upsert('status: item.status'),
+    "Kysely's upsert": kysely(''),
+    "Supabase's upsert": supabase(false),
+    'an early report': reported("'sent', 'delivered'"),
+    "a charge's order": on('charge.failed', FAIL),
     'a table of handlers': route('await handlers[event.type](item);', TABLE),
     'a prefix': route(`if (event.type.startsWith('customer.subscription.')) ${STORE}`),
     'a set of names': route(`if (!wanted.has(event.type)) return; ${STORE}`, `const wanted = new Set(['${UPDATED}']);`),
@@ -54,6 +83,22 @@ const FORMS = {
     ),
   },
   question: {
+    'a time after a mapper': mapped("{ status: 'active' }", OLDER),
+    "a condition in Kysely's upsert": kysely(".where('seen', '<', event.created)"),
+    "a charge's own row": on('charge.failed', FAIL.replace('club', 'charge')),
+    'a fetched state afterwards': updated(STORE + LIVE + store('live.status')),
+    "a fetch beside the event's status": updated(LIVE + store('pick(item.status, live.id)'), 'const pick = (status) => status;'),
+    "a ticket's status": on(FAILED, `${ROW.replace('club', 'eventTicket')} if (row.status !== 'paid') ${FAIL}`),
+    'a list with a later status': on(FAILED, store("'failed'", "status: { in: ['pending', 'shipped'] }")),
+    'a table that undoes a success': route(
+      store('req.body.MessageStatus', 'status: { in: before[req.body.MessageStatus] }'),
+      "const before = { sent: ['delivered'], delivered: ['sent'] };",
+    ),
+    'a time or another test': on(
+      'subscription.updated',
+      store('item.status, at: event.occurredAt', "OR: [{ plan: 'a' }, { at: { lt: event.occurredAt } }]"),
+      "import '@paddle/paddle-node-sdk';",
+    ),
     'a time in code': updated(OLDER + STORE),
     'a time in a nested test': updated(`${ROW} if (row) { if (event.created <= row.seen) return; } ${STORE}`),
     'a time in a helper': updated(
@@ -99,6 +144,16 @@ const FORMS = {
     'an unknown sender': on('subscription.updated', STORE),
   },
   quiet: {
+    "an invoice's own row": on('invoice.payment_failed', STORE.replace('club', 'invoice')),
+    'a mapper that ignores the event': mapped('null'),
+    'a part of another name': beside("event.type.endsWith('.deleted')"),
+    'another name in an enum': beside('event.type === Name.End', "enum Name { End = 'customer.subscription.deleted' }"),
+    'a status for new rows only': upsert('seats: 1'),
+    'an upsert that ignores duplicates': supabase(true),
+    'only final reports': reported("'failed', 'delivered'"),
+    'only a cancellation': updated(`if (item.status === 'canceled') ${STORE}`),
+    'a cancellation in an enum': updated(store('Status.CANCELED'), "import { Status } from '@prisma/client';"),
+    'a status of other work': updated(store("item.id ? 'dirty' : 'done'")),
     'a fetch in a helper': updated('await save(await load(item.id));', `${SAVE} const load = (id) => stripe.subscriptions.retrieve(id);`),
     'a translated fetch': updated(
       LIVE + store('local(live.status)'),
@@ -122,8 +177,8 @@ it.each(Object.entries(FORMS).flatMap(([outcome, forms]) => Object.entries(forms
 const CURRENT = `const { data } = await stripe.subscriptions.list({ customer: item.customer });
   const status = (data.find((one) => one.status === 'active') ?? data[0])?.status ?? 'canceled';`;
 const paddle = (body: string) =>
-  on('subscription.updated', body, "import { Webhooks } from '@paddle/paddle-node-sdk'; const webhooks = new Webhooks();")
-    .replace('stripe.webhooks.constructEvent', 'await webhooks.unmarshal')
+  on('subscription.updated', body, "import { Paddle } from '@paddle/paddle-node-sdk'; const paddle = new Paddle(process.env.KEY);")
+    .replace('stripe.webhooks.constructEvent', 'await paddle.webhooks.unmarshal')
     .replace('stripe-signature', 'paddle-signature')
     .replace('data.object', 'data');
 
@@ -168,4 +223,17 @@ it('reports the same writes in ESLint, check and review', async () => {
   const review = await json('review');
   expect(review.guidelines[3].items[5]).toMatchObject({ id: '4.6', verdict: 'fail', sites: { breaks: 2 } });
   expect(review.pageQuestions).toContainEqual(expect.objectContaining({ id: 'late-events', guideline: 4, places: [expect.anything()] }));
+});
+
+it('asks for a timeout once the verifying client sends a request', async () => {
+  const { findings } = await judgedBy('require-timeout', paddle('await paddle.subscriptions.get(item.id);'));
+  expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining('Paddle')]);
+});
+
+it('reports a write once if its file and the route both name the event', async () => {
+  const { findings } = await judgedBy(RULE, {
+    'src/a.ts': updated('await save(event, item);', "import { save } from './b';"),
+    'src/b.ts': route('', `export async function save(event, item) { if (event.type === '${UPDATED}') ${STORE} }`),
+  });
+  expect(findings.map(({ location }) => location.path)).toEqual(['src/b.ts']);
 });

@@ -76,9 +76,29 @@ describe.each<[string, (at: string) => string, string?]>([
 });
 
 const other = (statement: string) => `export async function rename(id, name) { await db.query(${statement}); }`;
+const mirror = (time: string, record = 'args.club') => `import type { Subscription } from '@polar-sh/sdk/models';
+  export const convert = (from: Subscription) => ({ id: from.id, modifiedAt: ${time} });
+  export const save = mutation({ handler: async (ctx, args) => {
+    const row = await ctx.db.get(args.id);
+    if ((row.modifiedAt ?? '') > (${record}.modifiedAt ?? '')) return;
+    await ctx.db.patch(row._id, ${record});
+  } });`;
 const GUARD = inSql('event.occurredAt');
 
 it.each<[string, string, ...Parameters<typeof service>]>([
+  ['an untraced copy', 'unknown', PADDLE, '', mirror('from.modifiedAt?.toISOString() ?? null')],
+  ['an untraced local time', 'high version', PADDLE, '', mirror('new Date().toISOString()')],
+  ["a client's time beside a copy", 'high version', PADDLE, '', mirror('from.modifiedAt', 'args.body')],
+  ["the application's time in custom data", 'high time', PADDLE, inSql('event.data.customData.occurredAt')],
+  [
+    "a fallback to the row's own time",
+    'high time',
+    PADDLE,
+    inCode('new Date(event.occurredAt)').replace(
+      'if (club.lastEventAt > at) return;',
+      'if (club.lastEventAt) { if (club.lastEventAt > at) return; } else if (club.updatedAt > at) return;',
+    ),
+  ],
   ['a default for a missing time', 'holds', PADDLE, inSql('event.occurredAt ?? new Date()')],
   ['a time that is cut to seconds', 'low fetch', PADDLE, inSql('Math.floor(Date.parse(event.occurredAt) / 1000)')],
   ["the object's creation time", 'unknown', PADDLE, inSql('event.data.createdAt')],

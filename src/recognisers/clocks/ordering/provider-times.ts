@@ -1,5 +1,6 @@
 /** A provider's time that is compared with the stored copy of an earlier one. Both come from one clock. */
 import { operationsIn } from '../../../link/callgraph/index.ts';
+import { madeOf } from '../../../link/dataflow/index.ts';
 import { ORM_MANAGED_TIME, TO_SECONDS } from '../../../link/heuristics/index.ts';
 import { ALIAS, contains, operands, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
@@ -15,14 +16,14 @@ import {
   withoutOwnConversion,
 } from '../../../models/clock/index.ts';
 import { accessOf, hasSameTable, type Access } from '../../../models/side-effects/index.ts';
-import { isSameFieldName } from '../code/fields.ts';
+import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { owningFunctionAt, someFile } from '../code/scopes.ts';
 import { bothOrders, comparisonsIn } from '../comparisons/in-code.ts';
 import { queryConditionsIn } from '../comparisons/in-queries.ts';
 import { columnWritesIn } from '../storage/column-writes.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
-import { isEverSetFromClock } from '../storage/timestamp-fields.ts';
-import { endsOf, providerOfRecord, providerServedBy, type Provider } from '../storage/providers.ts';
+import { fileSetsFromClock, isEverSetFromClock } from '../storage/timestamp-fields.ts';
+import { endsOf, providerOfPackage, providerOfRecord, providerServedBy, type Provider } from '../storage/providers.ts';
 
 interface ProviderTime {
   readonly provider: Provider;
@@ -36,7 +37,8 @@ export function withProviderTime(program: Program, unit: FileUnit, site: ClockDe
   const span: Span = [site.location.start.offset, site.location.end.offset];
   const scope = owningFunctionAt(unit, span);
   if (scope === undefined) return site;
-  for (const { column, value } of boundsIn(program, unit, span, site.subject)) {
+  const bounds = boundsIn(program, unit, span, site.subject);
+  for (const { column, value } of bounds) {
     const time = providerTimeAt(program, unit, value);
     if (time === undefined) continue;
     const stored = storedClock(program, unit, scope.span, column, time);
@@ -44,8 +46,25 @@ export function withProviderTime(program: Program, unit: FileUnit, site: ClockDe
     if (time.resolution === 'seconds') return { ...site, provider: describe(time.provider, true) };
     return { ...site, decides: 'none', harmless: stored === 'same' && time.resolution === 'fine' ? 'one-clock' : 'other' };
   }
+  const comparesCopies = bounds.length > 0 && bounds.every(({ value }) => isPassedField(program, unit, value, site.subject));
+  if (comparesCopies && mirrorsProvider(program, unit, site.subject)) return { ...site, decides: 'none', harmless: 'other' };
   const provider = providerServedBy(program, scope, unit);
   return provider === undefined ? site : { ...site, provider: describe(provider, false) };
+}
+
+/** The field, of a record that is not seen to come from a request. */
+function isPassedField(program: Program, unit: FileUnit, id: ValueId, name: string): boolean {
+  const isRequest = madeOf(unit, [id]).some((part) => ['body', 'json', 'metadata'].includes(unit.identifier(part) ?? ''));
+  return !isRequest && fieldReadAt(program, unit, id)?.name === name;
+}
+
+/** For a record that cannot be traced: the file uses a provider's SDK, and the program fills the field from it and never from a clock. */
+function mirrorsProvider(program: Program, unit: FileUnit, field: string): boolean {
+  const usesSdk = unit.facts.imports.some(({ specifier }) => providerOfPackage(specifier)?.time?.fields.includes(field) === true);
+  const copies = (file: FileUnit): boolean =>
+    valuesWrittenTo(file, field).some((id) => providerTimeAt(program, file, id)?.resolution === 'fine');
+  const isStamped = (file: FileUnit): boolean => fileSetsFromClock(program, file, field);
+  return usesSdk && (program.files === undefined || someFile(program, copies)) && !isStamped(unit) && !someFile(program, isStamped);
 }
 
 function describe({ title, time }: Provider, comparesSeconds: boolean): NonNullable<ClockDecision['provider']> {

@@ -2,6 +2,7 @@
 import { stateSenders, type StateSender } from '../../../catalog/index.ts';
 import { callersByName } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
+import { CUSTOM_DATA } from '../../../link/heuristics/index.ts';
 import {
   ALIAS,
   argumentId,
@@ -34,6 +35,7 @@ export const providerOfRecord = defineQuery(
     const [first, ...others] = endsOf({ unit: file, id: record }, ({ unit, id }) => {
       const value = unit.value(id);
       if (value === undefined || providerOfType({ unit, id }) !== undefined) return [];
+      if (value.kind === 'member' && CUSTOM_DATA.test(String(value.property))) return [];
       const passed = callerArguments(program, unit, id);
       if (passed.length > 0) return passed;
       const call = unit.callOf(id);
@@ -59,7 +61,7 @@ function providerOfImport(unit: FileUnit, id: ValueId): Provider | undefined {
   return root?.kind === 'import' ? providerOfPackage(root.specifier) : undefined;
 }
 
-function providerOfPackage(name: string): Provider | undefined {
+export function providerOfPackage(name: string): Provider | undefined {
   return stateSenders.find(({ packages }) => packages.some((start) => name.startsWith(start)));
 }
 

@@ -43,7 +43,7 @@ export function isEverSetFromClock(program: Program, unit: FileUnit, field: stri
   return ORM_MANAGED_TIME.test(field) || fileSetsFromClock(program, unit, field) || anyFileSetsFromClock(program, field);
 }
 
-function fileSetsFromClock(program: Program, unit: FileUnit, field: string): boolean {
+export function fileSetsFromClock(program: Program, unit: FileUnit, field: string): boolean {
   return valuesWrittenTo(unit, field).some((id) => isFromClock(program, unit, id));
 }
 
