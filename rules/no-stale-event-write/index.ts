@@ -17,7 +17,7 @@ export default defineRule<object, MessageId>({
   question: 'Does newer state survive an event that arrives late?',
   fallacy: 'time',
   severity: 'medium',
-  preset: 'strict',
+  preset: 'recommended',
   items: ['4.6'],
   messages: {
     subscription: { what, why, fix: cures.currentState.fix },

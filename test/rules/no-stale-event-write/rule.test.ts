@@ -216,10 +216,13 @@ it('reports the same writes in ESLint, check and review', async () => {
     'src/b.js': route(store('req.body.MessageStatus')),
     'src/c.js': on(FAILED, `${ROW} if (row.status !== 'paid') ${FAIL}`),
   });
-  const linted = await new ESLint({ cwd: root, overrideConfigFile: true, overrideConfig: plugin.configs.strict }).lintFiles('src');
+  const linted = await new ESLint({ cwd: root, overrideConfigFile: true, overrideConfig: plugin.configs.recommended }).lintFiles('src');
   expect(linted.map(({ messages }) => messages.filter(({ ruleId }) => ruleId === `fallacies/${RULE}`).length)).toEqual([1, 1, 0]);
   const json = async (...args: string[]) => JSON.parse((await fallacies(root, ...args, '--format', 'json')).stdout);
-  expect((await json('check', '--rule', RULE)).findings).toMatchObject([{ severity: 'medium' }, { severity: 'low' }]);
+  expect((await json('check')).findings.filter(({ rule }: { rule: string }) => rule === RULE)).toMatchObject([
+    { severity: 'medium' },
+    { severity: 'low' },
+  ]);
   const review = await json('review');
   expect(review.guidelines[3].items[5]).toMatchObject({ id: '4.6', verdict: 'fail', sites: { breaks: 2 } });
   expect(review.pageQuestions).toContainEqual(expect.objectContaining({ id: 'late-events', guideline: 4, places: [expect.anything()] }));
