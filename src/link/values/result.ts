@@ -23,6 +23,7 @@ import { argument } from './arguments.ts';
 import { unselectedReturns } from './branch-reachability.ts';
 import { builtinResult } from './builtins.ts';
 import { callees, type Callee } from './callee.ts';
+import { chainedEmitter } from './chained-listeners.ts';
 import { declaredResult } from './declared-result.ts';
 import { parseDuration } from './duration-text.ts';
 import { frameOfCall } from './frames.ts';
@@ -48,7 +49,7 @@ export function evaluateCall(program: Program, ref: CallRef): Abstract {
         const type = resultByTypeArgument(program, ref, callee.fn);
         if (type !== undefined) return { ...result, type };
       }
-      const client = result.is === 'unknown' ? wrappedClient(program, ref, callee) : undefined;
+      const client = result.is === 'unknown' ? (chainedEmitter(program, ref) ?? wrappedClient(program, ref, callee)) : undefined;
       return client ?? orDeclared(withOriginCall(ref, callee, result), () => declaredResult(program, ref, callee));
     }),
   );

@@ -3,7 +3,7 @@ import { search } from '../../link/dataflow/index.ts';
 import { BULK_LIMITER_METHOD, CONNECTION_CLOSE, SUBSCRIBE_COMMAND } from '../../link/heuristics/index.ts';
 import { enclosing, usesOf, type CallEvent, type FileUnit, type Use, type ValueId } from '../../link/ir/index.ts';
 import type { ShortLivedGuard } from '../../link/program-facts.ts';
-import { callees, type CallRef, type Program } from '../../link/values/index.ts';
+import { callees, chainedEmitter, type CallRef, type Program } from '../../link/values/index.ts';
 import { runsOnEveryEntry } from './call-frequency.ts';
 
 export type Escape =
@@ -137,8 +137,9 @@ class EscapeAnalysis {
     return uses.flatMap((use) => (use.as === 'callee' ? this.derivedClients(use.call) : []));
   }
 
-  /** Follows the result of a call that the catalog describes as creating a client, since it derives from the tracked value. */
+  /** Follows the result of a call that returns the tracked value, or creates a client that derives from it. */
   private derivedClients(call: CallEvent): readonly ValueId[] {
+    if (chainedEmitter(this.program, { unit: this.unit, call }) !== undefined) return [call.result];
     const [callee] = callees(this.program, { unit: this.unit, call });
     return callee?.is === 'operation' && callee.operation.is === 'client' ? [call.result] : [];
   }
