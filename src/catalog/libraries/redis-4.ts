@@ -3,7 +3,7 @@ import { setNx, setnxCommand } from '../shared/redis-locks.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { redisBrokers } from '../shared/brokers.ts';
-import { errorListener } from '../shared/cautions.ts';
+import { nodeRedisListener } from '../shared/cautions.ts';
 
 const make = { is: 'client', returns: 'redis', openedBy: 'connect', keeps: 'connections', options: [0], retry: 'reconnect', url: { option: 'url', carriesOptions: false } } as const;
 const takesOptions = { ...idempotent, options: [2] } as const;
@@ -79,7 +79,7 @@ export default {
   },
   brokers: redisBrokers,
   whenShared: [{
-    needs: errorListener,
+    needs: nodeRedisListener,
     evidence: [{ kind: 'source', version: '4.7.1', file: '@redis/client/dist/lib/client/index.js', says: "a socket error is emitted as 'error'" }],
   }],
   baseError: 'unknown',

@@ -2,7 +2,7 @@ import redis4, { ignoredFlags } from './redis-4.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { timerRace } from '../shared/timer-race.ts';
 import { redisBrokers } from '../shared/brokers.ts';
-import { errorListener } from '../shared/cautions.ts';
+import { nodeRedisListener } from '../shared/cautions.ts';
 
 const [overLocalSocket, overNetwork] = redis4.kinds.createClient.call;
 const client = [
@@ -42,7 +42,7 @@ export default {
   },
   brokers: redisBrokers,
   whenShared: [{
-    needs: errorListener,
+    needs: nodeRedisListener,
     evidence: [{ kind: 'source', version: '6.4.0', file: '@redis/client/dist/lib/client/index.js', says: "a socket error is emitted as 'error'" }],
   }],
   baseError: 'unknown',

@@ -6,12 +6,14 @@ describe('a client that is to be shared', () => {
   const AMQP = 'const client = await connect(process.env.BROKER); await client.createChannel();';
   const REDIS = "const client = createClient(); await client.get('a');";
   const LISTENER = "Give it an `'error'` listener, or a dropped connection ends the process.";
+  const BORROWED = "client.on('error', (error) => console.error(error.message)))`, and call `release()` in `finally`.";
+  const WAITS = `${LISTENER} With one, \`connect()\` waits instead of failing while Redis is down.`;
 
   it.each([
-    ['pg', '8.23.1', 'Client', "const client = new Client(); await client.query('SELECT 1');", LISTENER],
+    ['pg', '8.23.1', 'Client', "const client = new Client(); await client.query('SELECT 1');", BORROWED],
     ['redis', '3.1.2', 'createClient', REDIS, LISTENER],
-    ['redis', '4.7.1', 'createClient', REDIS, LISTENER],
-    ['redis', '6.4.0', 'createClient', REDIS, LISTENER],
+    ['redis', '4.7.1', 'createClient', REDIS, WAITS],
+    ['redis', '6.4.0', 'createClient', REDIS, WAITS],
     ['amqplib', '2.4.4', 'connect', AMQP, "`{ recovery: true }`, add an `'error'` listener, and open and close a channel per call."],
     ['amqplib', '0.10.9', 'connect', AMQP, "after `'close'` or a failed connect, reconnect on the next call."],
     ['rabbitmq-client', '5.0.8', 'Connection', 'const client = new Connection(); await client.queueDeclare();', LISTENER],
