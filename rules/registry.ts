@@ -34,6 +34,7 @@ import noWallClockOrdering_ from './no-wall-clock-ordering/index.ts';
 import propagateDeadline_ from './propagate-deadline/index.ts';
 import requireBackoff_ from './require-backoff/index.ts';
 import requireDeregistration_ from './require-deregistration/index.ts';
+import requireErrorListener_ from './require-error-listener/index.ts';
 import requireFencing_ from './require-fencing/index.ts';
 import requireHealthyDiscovery_ from './require-healthy-discovery/index.ts';
 import requireIdempotencyKey_ from './require-idempotency-key/index.ts';
@@ -81,6 +82,7 @@ export const rules: readonly Rule[] = [
   propagateDeadline_,
   requireBackoff_,
   requireDeregistration_,
+  requireErrorListener_,
   requireFencing_,
   requireHealthyDiscovery_,
   requireIdempotencyKey_,

@@ -52,6 +52,7 @@ export const communicationFails: Guideline = {
         { rule: 'no-floating-publish' },
         { rule: 'no-early-ack', messages: ['swallowed'] },
         { rule: 'require-response-check' },
+        { rule: 'require-error-listener', againstOnly: true },
       ],
       open: {
         question: 'Are 4xx and 5xx responses and partly failed batches treated as failures?',

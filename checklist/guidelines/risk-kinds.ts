@@ -286,6 +286,15 @@ export const riskKinds = {
     consequence: 'One stalled dependency holds up all the work that needs it.',
     fix: cures.timeout.fix,
   },
+  'dropped-connection': {
+    title: 'A dropped connection can stop the service',
+    family: 'dropped connections',
+    impact: 'outage',
+    severity: 'medium',
+    rules: ['require-error-listener'],
+    consequence: 'A restart of a database or broker ends the process, or leaves its client dead.',
+    fix: cures.errorListener.fix,
+  },
   'stuck-lock': {
     title: 'A lock or claim can stay held',
     family: 'locks',

@@ -68,6 +68,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-backoff/constant': 'retries {retried} after a fixed {figure}',
   'require-backoff/spent': 'gives up on a failed {item} after {figure}',
   'require-deregistration': 'stays registered for discovery after it stops',
+  'require-error-listener': 'does not handle a dropped connection',
   'require-fencing': 'can still write after it has lost its lock',
   'require-fencing/lateFinish': 'can finish a job that another worker has taken',
   'require-fencing/overwritesHolder': 'takes a lock whoever holds it',

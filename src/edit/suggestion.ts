@@ -2,6 +2,7 @@ import { ORDINARY_MS, suggestedMs } from '../catalog/index.ts';
 import type {
   ChangeTarget,
   DelayChange,
+  ListenerChange,
   NewValue,
   OptionChange,
   OptionEdit,
@@ -11,6 +12,7 @@ import type {
 } from '../link/index.ts';
 import { jitterSuggestion } from './jitter.ts';
 import { appendArgument, appendProperties, prependProperties, quoteOf, replaceProperty, spreadArgument, spreadProperty } from './layout.ts';
+import { listenerSuggestion } from './listener.ts';
 import { splitOptionPath, writeValue } from './option.ts';
 import { valueOfProperty, writeProperties, type WrittenOption } from './properties.ts';
 
@@ -23,6 +25,7 @@ export interface EditSettings {
 export interface Fixable {
   readonly changes?: readonly OptionChange[];
   readonly delayChanges?: readonly DelayChange[];
+  readonly listenerChange?: ListenerChange;
   readonly edits?: readonly OptionEdit[];
   readonly editNote?: string;
 }
@@ -37,6 +40,7 @@ export function suggestionFor(judgement: Fixable, text: string, settings: EditSe
 
 function writeEdit(judgement: Fixable, text: string, settings: EditSettings): Suggestion | UnsafeSuggestion | undefined {
   if (judgement.delayChanges !== undefined) return jitterSuggestion(judgement.delayChanges, text);
+  if (judgement.listenerChange !== undefined) return listenerSuggestion(judgement.listenerChange, text);
   const replacements: Replacement[] = [];
   const described = new Set<string>();
   for (const change of judgement.changes ?? judgement.edits?.map(asChange) ?? []) {

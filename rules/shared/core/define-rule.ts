@@ -2,6 +2,7 @@ import type {
   FileSites,
   Location,
   DelayChange,
+  ListenerChange,
   Note,
   OptionChange,
   OptionEdit,
@@ -69,6 +70,7 @@ export type SiteVerdict<MessageId extends string> =
       readonly edits?: readonly OptionEdit[];
       readonly changes?: readonly OptionChange[] | undefined;
       readonly delayChanges?: readonly DelayChange[] | undefined;
+      readonly listenerChange?: ListenerChange | undefined;
       readonly sharedFix?: string | undefined;
       readonly editNote?: string;
       readonly timeoutGroup?: TimeoutGroup;
@@ -116,6 +118,7 @@ function judgement<Options extends object, MessageId extends string>(
     edits,
     ...(site.changes && { changes: site.changes }),
     ...(site.delayChanges && { delayChanges: site.delayChanges }),
+    ...(site.listenerChange && { listenerChange: site.listenerChange }),
     ...(site.usedIn && { usedIn: site.usedIn }),
     ...(site.stakes && { stakes: site.stakes }),
     ...(site.cause && { cause: site.cause }),

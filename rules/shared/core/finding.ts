@@ -1,5 +1,6 @@
 import type {
   DelayChange,
+  ListenerChange,
   HotspotKind,
   Location,
   OptionChange,
@@ -51,6 +52,8 @@ export interface Judgement extends Partial<MessageParts> {
   readonly changes?: readonly OptionChange[];
   /** The delays that the fix adds jitter to. */
   readonly delayChanges?: readonly DelayChange[];
+  /** The client that the fix adds a listener to. */
+  readonly listenerChange?: ListenerChange;
   /** For 'breaks': a key shared by the findings of this rule that one set-once option clears together. */
   readonly sharedFix?: string;
   /** For 'breaks': what the edit leaves to do, as a sentence for its title. */

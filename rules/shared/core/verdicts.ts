@@ -33,6 +33,7 @@ export function breaks<MessageId extends string>(
     | 'edits'
     | 'changes'
     | 'delayChanges'
+    | 'listenerChange'
     | 'editNote'
     | 'sharedFix'
     | 'timeoutGroup'

@@ -83,6 +83,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'no-per-call-resilience': harm('availability', 1, 'a breaker or limiter forgets its state after each call'),
   'no-per-call-resilience/connections': harm('availability', 1, 'every call opens new connections'),
   'no-inert-breaker': harm('availability', 1, 'the circuit breaker does not work in an outage'),
+  'require-error-listener': harm('availability', 1, 'a dropped connection can stop the service'),
   'no-one-shot-watch': harm('availability', 1, 'the watch can stop following changes'),
   'require-lock-ttl': harm('availability', 0.75, 'a crash can leave the lock held forever'),
   'require-lock-ttl/unreadReply': harm('work', 1, 'every caller gets the lock'),

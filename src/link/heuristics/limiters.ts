@@ -15,6 +15,7 @@ export const LIMITER_METHOD = heuristic(
 );
 /** Closes a connection. */
 export const CONNECTION_CLOSE = heuristic(/^\$?(destroy|end|close|quit|disconnect|shutdown|terminate)$/, ['$disconnect'], ['connect']);
+export const CONNECTION_ADDRESS = heuristic(/(?:ur[li]|string)$/i, ['env.DATABASE_URL', 'connectionString'], ['pool']);
 /** Dedicates a connection to a subscriber. */
 export const SUBSCRIBE_COMMAND = heuristic(/^[ps]?subscribe$/i, ['psubscribe'], ['unsubscribe']);
 /** Runs many tasks through a limiter. */

@@ -7,6 +7,7 @@ import { failures } from './failures.ts';
 import { fencing } from './fencing.ts';
 import { idempotency } from './idempotency.ts';
 import { lateEvents } from './late-events.ts';
+import { listeners } from './listeners.ts';
 import { leaders } from './leaders.ts';
 import { locks } from './locks.ts';
 import { races } from './races.ts';
@@ -25,6 +26,7 @@ export const safeguards: readonly Safeguard[] = [
   idempotency,
   lateEvents,
   leaders,
+  listeners,
   locks,
   retries,
   updates,

@@ -1,0 +1,113 @@
+/** What clients do when their connection drops. A client without a row is not judged. */
+import type { Condition, Evidence } from './schema.ts';
+
+export interface DropFacts {
+  /** Ids of catalog entries, each for its own range of versions, and the kind of client in them. */
+  readonly libraries: readonly string[];
+  readonly kind: string;
+  readonly when?: Condition;
+  /** `always`: also after an uncaught exception that the process survives. */
+  readonly recovers: 'always' | 'if-heard' | 'never';
+  /** It emits `'error'` only if there is a listener. */
+  readonly needsNoListener?: true;
+  /** It has no connection before this method is called. */
+  readonly openedBy?: string;
+  /** With a listener, that method waits for the server instead of failing. */
+  readonly waitsToOpen?: true;
+  /** The option that stops reconnecting if it is or returns `false` or an error. */
+  readonly strategy?: string;
+  /** A borrowed client emits its errors itself. */
+  readonly lends?: true;
+  /** Given an address, it makes a pool and keeps it in `member`. `deadline` tells the driver. */
+  readonly ownPool?: { readonly member: string; readonly option: string; readonly deadline: string };
+  /** A listener that logs changes nothing else, so `fix` may add one. */
+  readonly isSafeToEdit?: true;
+  readonly evidence: Evidence;
+}
+
+const source = (version: string, file: string, says: string): Evidence => ({ kind: 'source', version, file, says });
+const pool = {
+  recovers: 'always',
+  lends: true,
+  evidence: source('8.23.1', 'pg-pool/index.js', 'it emits the errors of idle clients only'),
+} as const;
+const boss = {
+  kind: 'boss',
+  openedBy: 'start',
+  isSafeToEdit: true,
+  evidence: source('12.40.0', 'dist/db.js', 'it emits the errors of its pool'),
+} as const;
+const single = { kind: 'connection', recovers: 'never' } as const;
+
+/** The first that matches applies. */
+export const dropFacts: readonly DropFacts[] = [
+  { ...pool, libraries: ['pg'], kind: 'pool', isSafeToEdit: true },
+  { ...pool, libraries: ['drizzle-orm'], kind: 'db', ownPool: { member: '$client', option: 'connection', deadline: 'query' } },
+  { ...boss, libraries: ['pg-boss-11'], when: { package: 'pg-boss', versions: '>=12' }, recovers: 'if-heard' },
+  { ...boss, libraries: ['pg-boss-9', 'pg-boss', 'pg-boss-11'], recovers: 'always' },
+  {
+    libraries: ['redis-3'],
+    kind: 'redis',
+    recovers: 'always',
+    evidence: source('3.1.2', 'index.js', "a socket error is emitted as 'error'"),
+  },
+  {
+    libraries: ['redis-4', 'redis-5'],
+    kind: 'redis',
+    recovers: 'if-heard',
+    openedBy: 'connect',
+    waitsToOpen: true,
+    strategy: 'socket.reconnectStrategy',
+    evidence: source('6.4.0', '@redis/client/dist/lib/client/index.js', "a socket error is emitted as 'error'"),
+  },
+  {
+    libraries: ['ioredis-4', 'ioredis', 'ioredis-6'],
+    kind: 'redis',
+    recovers: 'always',
+    needsNoListener: true,
+    evidence: source('5.11.1', 'built/Redis.js', "silentEmit() logs an 'error' that has no listener"),
+  },
+  {
+    libraries: ['amqplib'],
+    kind: 'connection',
+    when: { written: 'recovery' },
+    recovers: 'if-heard',
+    strategy: 'recovery',
+    evidence: source('2.3.1', 'lib/recovery.js', 'it reconnects only with the recovery option'),
+  },
+  {
+    ...single,
+    libraries: ['amqplib'],
+    evidence: source('0.10.9', 'lib/connection.js', "onSocketError() emits 'error' and closes for good"),
+  },
+  { ...single, libraries: ['pg'], openedBy: 'connect', evidence: source('8.23.1', 'lib/client.js', 'a lost connection is not restored') },
+  { ...single, libraries: ['mysql'], evidence: source('2.18.1', 'Readme.md', 'a terminated connection cannot be re-connected') },
+  {
+    ...single,
+    libraries: ['mysql2'],
+    evidence: source('3.24.6', 'lib/base/connection.js', 'after a fatal error, it refuses every command'),
+  },
+];
+
+/** Calls that add an `'error'` listener to the clients that they are given, except in the versions of `unless`. */
+export const listeningAdopters: readonly {
+  readonly library: string;
+  readonly name: string;
+  readonly unless?: Condition;
+  readonly evidence: Evidence;
+}[] = [
+  {
+    library: 'prisma-adapter-pg',
+    name: 'PrismaPg',
+    unless: { package: '@prisma/adapter-pg', versions: '<6.13.0' },
+    evidence: source('6.13.0', 'dist/index.js', 'it adds onIdleClientError to the pool; 6.12.0 adds no listener'),
+  },
+  {
+    library: 'socket-io-redis-adapter',
+    name: 'createAdapter',
+    evidence: source('8.3.0', 'dist/index.js', 'it listens on both clients, as 7.2.0 does'),
+  },
+];
+
+/** Their servers log an uncaught exception and keep running. */
+export const catchingFrameworks: readonly string[] = ['next', 'nuxt'];

@@ -1,0 +1,109 @@
+/** How long a client and the connections that it lends stay open. */
+import { callersOf, functionOf } from '../../link/callgraph/index.ts';
+import { flowsFrom, listenerParameters, spreadFrom } from '../../link/dataflow/index.ts';
+import {
+  ALIAS,
+  argumentIds,
+  contains,
+  enclosing,
+  functionBody,
+  isInCatch,
+  isInFinally,
+  literalAt,
+  returnsOf,
+  usesOfValue,
+} from '../../link/ir/index.ts';
+import { argument, creationOptions, optionAt, type CallRef, type Program } from '../../link/values/index.ts';
+import { endsProcess } from '../retries/index.ts';
+import { callsAnywhere, callsOn, containsClient, creationOf, isClient, mayBeClient, receiverOf, valuesAt, type Client } from './client.ts';
+import { listenersOf } from './listeners.ts';
+
+export function openersOf(program: Program, client: Client): readonly CallRef[] {
+  return client.facts.openedBy === undefined ? [] : callsOn(program, client, [client.facts.openedBy], mayBeClient);
+}
+
+/** A pool connects at its first query. */
+export function isUnusedPool({ unit, call, facts }: Client): boolean {
+  const isLocal = unit.facts.bindings.some(({ writes }) => writes.some(({ value }) => value === call.result));
+  const isExported = unit.facts.exports.some((one) => one.kind === 'value' && one.value === call.result);
+  return facts.lends === true && isLocal && !isExported && !isStored({ unit, call }) && usesOfValue(unit, call.result).length === 0;
+}
+
+/** Whether the result is assigned to a member, or to a variable outside its function. */
+function isStored({ unit, call }: CallRef): boolean {
+  const outer = unit.facts.bindings.filter((one) => one.function !== call.function).flatMap(({ writes }) => writes);
+  const members = [...unit.index.memberWrites.values()].flat().map(({ event }) => event);
+  return [...outer, ...members].some(
+    ({ value }) => value !== undefined && flowsFrom(unit, value, { edges: ALIAS, matches: (_, id) => id === call.result }).found,
+  );
+}
+
+/** Whether the client is closed after its work, by the function that creates it or by each one that opens or asks for it. */
+export function isShortLived(program: Program, client: Client): boolean {
+  const closes = callsOn(program, client, ['end', 'close', 'quit', 'disconnect', 'destroy', 'stop']);
+  if (closes.length === 0) return false;
+  const isClosed = (start: CallRef): boolean => closes.some((close) => close.unit === start.unit && endsWorkOf(start, close));
+  const callers = isStored(client) ? [] : callersOf(program, functionOf(client));
+  return [[client], openersOf(program, client), callers].some((starts) => starts.length > 0 && starts.every(isClosed));
+}
+
+function endsWorkOf(start: CallRef, { unit, call }: CallRef): boolean {
+  const isConditional = enclosing(unit, call).some(({ region }) => region.kind === 'branch' && !contains(region.span, start.call.span));
+  if (call.span[0] < start.call.span[0] || isInCatch(unit, call) || (isConditional && !isInFinally(unit, call))) return false;
+  if (call.function === start.call.function) return true;
+  const taker = unit.passedTo(call.function)?.call;
+  if (taker !== undefined)
+    return ['then', 'finally', 'query', 'connect'].includes(unit.methodName(taker)) && endsWorkOf(start, { unit, call: taker });
+  // A script's `main()`.
+  return start.call.function === 0 && unit.callsIn(0).some((one) => one.callee === unit.function(call.function)?.value);
+}
+
+function comesFromClient(program: Program, client: Client, ref: CallRef): boolean {
+  return valuesAt(program, receiverOf(ref)).some((value) => creationOf(program, value)?.call === client.call);
+}
+
+/** The queries that start with one of these words, on the client or on one that it lends. */
+export function statementsOn(program: Program, client: Client, verbs: readonly string[]): readonly CallRef[] {
+  return callsAnywhere(program, client.unit, ['query']).filter((ref) => {
+    const sql = ref.unit.argument(ref.call, 0);
+    const text = sql?.kind === 'template' ? sql.quasis[0] : literalAt(ref.unit, argumentIds(ref.call)[0]);
+    return verbs.some((verb) => String(text).trimStart().toLowerCase().startsWith(verb)) && comesFromClient(program, client, ref);
+  });
+}
+
+/** A transaction or `LISTEN` that keeps a client of the pool, if nothing is seen to listen on such clients. */
+export function unheardBorrower(program: Program, pool: Client): CallRef | undefined {
+  const isOnPool = (ref: CallRef): boolean => isClient(program, pool, receiverOf(ref));
+  const listeners = listenersOf(program, pool.unit, 'error').filter((one) => !isOnPool(one));
+  const hearsEach = listenersOf(program, pool.unit, 'connect', 'acquire')
+    .filter(isOnPool)
+    .some((hook) => {
+      const lent = spreadFrom(program, listenerParameters(program, hook, 1));
+      return argument(program, hook, 1)?.is !== 'function' || listeners.some((one) => lent.has(one.unit, receiverOf(one).id));
+    });
+  if (hearsEach || listeners.some((one) => comesFromClient(program, pool, one))) return undefined;
+  const usesPool = (orm: CallRef | undefined): boolean =>
+    orm !== undefined && (orm.call === pool.call || containsClient(program, pool, orm.unit, argumentIds(orm.call)));
+  return (
+    statementsOn(program, pool, ['begin', 'start transaction', 'listen']).find((one) => !isOnPool(one)) ??
+    callsAnywhere(program, pool.unit, ['transaction']).find((one) =>
+      valuesAt(program, receiverOf(one)).some((db) => usesPool(creationOf(program, db))),
+    )
+  );
+}
+
+export function givesUp(program: Program, client: Client): boolean {
+  if (client.facts.strategy === undefined) return false;
+  const strategy = optionAt(program, creationOptions(program, client), client.facts.strategy);
+  if (strategy.is !== 'function') return strategy.is === 'constant' && strategy.value === false;
+  const { unit } = strategy;
+  if (unit.callsIn(strategy.function).some((call) => endsProcess(program, unit, call))) return false;
+  return flowsFrom(
+    unit,
+    returnsOf(functionBody(unit, strategy.function)).flatMap(({ value }) => value ?? []),
+    {
+      edges: ALIAS,
+      matches: (_, id) => literalAt(unit, id) === false || unit.callOf(id)?.construct === true,
+    },
+  ).found;
+}

@@ -1,0 +1,120 @@
+import { expect, it } from 'vitest';
+import { cures } from '../../../rules/shared/advice/cures.ts';
+import { analyse } from '../../../src/index.ts';
+import { scratch } from '../../support/scratch.ts';
+
+const VERSIONS = {
+  pg: '8.23.1',
+  redis: '5.10.0',
+  ioredis: '5.8.0',
+  'pg-boss': '12.1.0',
+  amqplib: '2.3.1',
+  mysql2: '3.24.6',
+  'drizzle-orm': '0.45.4',
+};
+const codeIn = (cure: string) => /`(\.on\([^`]+)`/.exec(cure)?.[1];
+const LOG = `${codeIn(cures.errorListener.fix)};`;
+const EACH = `${codeIn(cures.errorListener.variants.lendingPool)};`;
+const PG = "import { Client, Pool } from 'pg';";
+const POOL = `${PG} export const c = new Pool();`;
+const SINGLE = `${PG} export const c = new Client(); await c.connect();`;
+const REDIS = "import { createClient } from 'redis';";
+const redis = (options = '') => `${REDIS} export const c = createClient(${options}); await c.connect();`;
+const strategy = (code: string) => `${redis(`{ socket: { reconnectStrategy: ${code} } }`)} c${LOG}`;
+const amqp = (options = '{}') => `import amqp from 'amqplib'; export const c = await amqp.connect(process.env.URL, ${options});`;
+const BOSS = "import PgBoss from 'pg-boss'; const c = new PgBoss(process.env.URL); await c.start();";
+const DRIZZLE = "import { drizzle } from 'drizzle-orm/node-postgres';";
+const PRISMA = `${POOL} import { PrismaPg } from '@prisma/adapter-pg'; export const adapter = new PrismaPg(c);`;
+const BEGIN = "export async function run() { const one = await c.connect(); try { await one.query('BEGIN'); } finally { one.release(); } }";
+const CAUGHT = "process.on('uncaughtException', (error) => console.error(error));";
+const USE = "import { c } from './db';";
+const BUG = 'medium unheard';
+
+const FORMS: [name: string, expected: string, db: string, other?: string, versions?: object][] = [
+  ['the cure of a pool', 'holds', `${POOL} c${LOG}`],
+  ['a transaction', 'low borrowed', `${POOL} c${LOG} ${BEGIN}`],
+  ['the cure of a transaction', 'holds', `${POOL} c${LOG} c${EACH} ${BEGIN}`],
+  ['only the second listener', BUG, `${POOL} c${EACH} ${BEGIN}`],
+  ["another 'connect' listener", 'low borrowed', `${POOL} c${LOG} c.on('connect', () => console.log(1)); ${BEGIN}`],
+  ["Drizzle's transaction", 'low borrowed', `${POOL} ${DRIZZLE} c${LOG} await drizzle(c).transaction(work);`],
+  [
+    "the cure of Drizzle's pool",
+    'holds',
+    `${DRIZZLE} const db = drizzle(process.env.DB); db.$client${LOG} db.$client${EACH} await db.transaction(work);`,
+  ],
+  ['the cure of node-redis', 'holds', `${redis()} c${LOG}`],
+  [
+    'an optional cache',
+    'holds',
+    `${REDIS} const c = createClient({ disableOfflineQueue: true }); c${LOG} c.connect().catch(console.error);`,
+  ],
+  ['a chain', 'holds', `${REDIS} export const c = await createClient().on('ready', go).on('error', console.error).connect();`],
+  ['a chain without it', BUG, `${REDIS} export const c = await createClient().on('ready', go).connect();`],
+  ['an exit of a single client', 'holds', `${SINGLE} c.on('error', () => process.exit(1));`],
+  ['an exit of a pool', 'low exits', `${POOL} c.on('error', () => process.exit(1));`],
+  [
+    'a reconnect',
+    'unknown',
+    `${PG} async function open() { const c = new Client(); c${LOG} c.on('end', () => setTimeout(open, delay())); await c.connect(); } open();`,
+  ],
+  ['once', 'medium once', `${POOL} c.once('error', console.error);`],
+  ['no strategy', 'medium givesUp', strategy('false')],
+  ['a limited strategy', 'medium givesUp', strategy("(n) => n > 9 ? new Error('down') : 100")],
+  ['an endless strategy', 'holds', strategy('(n) => Math.min(n * 50, 2000)')],
+  ['a strategy that exits', 'holds', strategy('(n) => { if (n > 9) process.exit(1); return 100; }')],
+  ['a helper', 'holds', `${POOL} import { watch } from './other'; watch(c);`, `export function watch(x) { x${LOG} }`],
+  ['a typed helper for one of two', `holds,${BUG}`, `${POOL} export const d = new Pool(); function watch(x: Pool) { x${LOG} } watch(c);`],
+  ['a list', 'unknown', POOL, `${USE} [c].forEach((x) => { x${LOG} });`],
+  ['a context', 'unknown', POOL, `export default (app) => { app.locals.c${LOG} };`],
+  ['an unrelated listener', BUG, POOL, `${USE} export function accept(client) { client${LOG} return c.query('select 1'); }`],
+  ['a field', 'holds', `${PG} export class Db { start() { this.pool = new Pool(); this.watch(); } watch() { this.pool${LOG} } }`],
+  ['a global', 'holds', `${PG} export const c = globalThis.pool ?? new Pool(); c${LOG}`],
+  ['a subclass', '', `${PG} class Own extends Pool { constructor() { super(); this${LOG} } } export const c = new Own();`],
+  ['a handler in the package', 'low unheard', POOL, CAUGHT],
+  ['a handler that exits', BUG, POOL, "process.on('uncaughtException', () => process.exit(1));"],
+  ['pg-boss 12 under a handler', BUG, BOSS, CAUGHT],
+  ['pg-boss 10 under a handler', 'low unheard', BOSS, CAUGHT, { 'pg-boss': '10.4.2' }],
+  ['Next.js', 'low unheard', POOL, `${USE} export const GET = () => c.query('select 1');`, { next: '16.0.0' }],
+  ['a worker beside Next.js', BUG, POOL, `${USE} setInterval(() => c.query('select 1'), 1000);`, { next: '16.0.0' }],
+  ["a pool's own client", 'holds,unknown', `${PG} export const c = new Pool({ Client: function () { return new Client(); } }); c${LOG}`],
+  ['an unused pool', '', `${PG} const c = new Pool();`],
+  ['a CommonJS pool', BUG, "const { Pool } = require('pg'); const c = new Pool(); module.exports = c;"],
+  [
+    'opened and closed elsewhere',
+    '',
+    `${PG} export const c = new Client();`,
+    `${USE} export async function run() { await c.connect(); await c.end(); }`,
+  ],
+  ['a factory', '', `${PG} const make = () => new Pool(); export async function run() { const c = make(); await c.end(); }`],
+  ['a script', '', `${POOL} async function main() { await c.query('select 1'); await c.end(); } main();`],
+  ['a shutdown', BUG, `${POOL} process.on('SIGTERM', () => c.end());`],
+  ['a shutdown through a getter', BUG, `${PG} let c; export const get = () => (c ??= new Pool()); export const stop = () => get().end();`],
+  ['LISTEN', 'medium deaf', `${SINGLE} c${LOG} await c.query('LISTEN jobs');`],
+  ['LISTEN and polling', 'unknown', `${SINGLE} c${LOG} await c.query('LISTEN jobs'); setInterval(poll, 5000);`],
+  [
+    'ioredis that throws',
+    'medium throws',
+    "import Redis from 'ioredis'; export const c = new Redis(); c.on('error', (e) => { throw e; });",
+  ],
+  ['a passed constructor', BUG, `${PG} function make(Made) { return new Made(); } export const c = make(Pool);`],
+  ['a default constructor', BUG, `${PG} export function make(Made = Pool) { return new Made(); }`],
+  ['amqplib', 'medium deaf', `${amqp()} c${LOG}`],
+  ['amqplib with recovery', 'holds', `${amqp('{ recovery: true }')} c${LOG}`],
+  ['amqplib with a callback', 'medium deaf', `import amqp from 'amqplib/callback_api'; amqp.connect(url, (e, c) => { c${LOG} });`],
+  ['MySQL', BUG, "import mysql from 'mysql2/promise'; export const c = await mysql.createConnection(url), pool = mysql.createPool(url);"],
+  ['PrismaPg 6.13', 'holds', PRISMA, '', { '@prisma/adapter-pg': '6.13.0' }],
+  ['PrismaPg 5', BUG, PRISMA, '', { '@prisma/adapter-pg': '5.22.0' }],
+  [
+    'Socket.IO',
+    'holds,holds',
+    `${redis()} import { createAdapter } from '@socket.io/redis-adapter'; const d = c.duplicate(); await d.connect(); createAdapter(c, d);`,
+  ],
+];
+
+it.each(FORMS)('judges %s: %s', async (_, expected, db, other = '', versions = {}) => {
+  const manifest = JSON.stringify({ name: 'shop', private: true, dependencies: { ...VERSIONS, ...versions } });
+  const root = scratch({ 'package.json': manifest, 'src/db.ts': db, 'src/other.ts': other });
+  const { judgements, warnings } = await analyse({ root, rules: ['require-error-listener'] });
+  expect(warnings).toEqual([]);
+  expect(judgements.map((one) => (one.verdict === 'breaks' ? `${one.severity} ${one.messageId}` : one.verdict)).join()).toBe(expected);
+});
