@@ -1,15 +1,16 @@
 /** What a write does if it runs twice, so that a question can name the worst one. */
 import { withFileIfMethod } from '../../base/handler-name.ts';
-import { search } from '../../link/dataflow/index.ts';
-import { contains, enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { search, sourcesOf } from '../../link/dataflow/index.ts';
+import { enclosing, isInCatch, locate, rootOf, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RepeatedWrite } from '../../link/program-facts.ts';
-import { libraryCalleeOf, possibleValuesOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
 import { arrayCallbackOf } from '../calls/index.ts';
 import { shortName } from './exposure.ts';
 import { functionNames, type ReachedEffect } from './reached.ts';
 import type { Names } from './requests/non-idempotent.ts';
-import { memberSent, partsOf } from './requests/payload.ts';
+import { memberSent } from './requests/payload.ts';
 import { stakeOf } from './stake.ts';
+import { passedValue } from './statements/callback-uses.ts';
 
 const WORST_FIRST: readonly RepeatedWrite['kind'][] = ['payment', 'credit', 'bulk', 'creation', 'message', 'other', 'incidental'];
 
@@ -56,18 +57,20 @@ function kindOf(program: Program, reached: ReachedEffect, repeated: readonly Cal
   return hasBccList(program, reached.effect.ref) || repeated.some((hop) => runsForEachElement(program, hop)) ? 'bulk' : stake;
 }
 
-/** A fixed or configured `bcc`, or one whose addresses are written out in the call, is only a copy. */
+/** A `bcc` that is seen to be built from a list. One that is unknown, fixed, configured or written out may be only a copy. */
 function hasBccList(program: Program, ref: CallRef): boolean {
-  const bcc = memberSent(program, ref, (key) => /^bcc(?:Addresses)?$/i.test(key));
-  if (bcc === undefined) return false;
-  const written = bcc.unit.value(bcc.id);
-  const isInCall = written?.kind === 'array' && bcc.unit === ref.unit && contains(ref.call.span, written.span);
-  if (isInCall && written.elements.every(({ spread }) => !spread)) return false;
-  const value = program.evaluate(bcc);
-  const addresses = value.is === 'array' ? partsOf(value).map((part) => program.evaluate(part)) : [value];
-  const isFixed = addresses.flatMap(possibleValuesOf).every(({ is }) => ['constant', 'environment', 'undefined'].includes(is));
-  // An empty list is filled later.
-  return addresses.length === 0 || !isFixed;
+  const sent = memberSent(program, ref, (key) => /^bcc(?:Addresses)?$/i.test(key));
+  if (sent === undefined) return false;
+  const { unit, id } = passedValue(sent);
+  const written = unit.value(id);
+  if (written?.kind === 'array') {
+    const isFilledLater = written.elements.length === 0 && usesOfValue(unit, id).length > 1;
+    return isFilledLater || written.elements.some(({ spread }) => spread);
+  }
+  const steps = sourcesOf(unit, id, { edges: ['receiver'] }).ids.flatMap((step) => unit.callOf(step) ?? []);
+  const methods = steps.map((call) => unit.methodName(call));
+  // `process.env.ARCHIVE.split(',').map(trim)` is a setting.
+  return methods.includes('map') && !methods.includes('split');
 }
 
 /** Whether the call runs for each element of a list, in a loop or array callback, even through a concurrency limiter. */
