@@ -33,3 +33,17 @@ it.each([
     });`;
   expect(await raised('require-idempotency-key', code)).toEqual(expected);
 });
+
+it.each([
+  ['after an insert whose keys cannot be looked up', 'await db(kind).insert(user);', ['retried-write']],
+  ['without that insert', '', []],
+])('judges a retried mail behind an unread check, %s', async (_name, insert, expected) => {
+  const code = `import knex from 'knex'; import retry from 'p-retry'; import { Resend } from 'resend'; import { findUser } from 'directory';
+    const db = knex({ client: 'pg', connection: process.env.DATABASE_URL }), resend = new Resend('key');
+    async function createUser(kind, user) { ${insert} await resend.emails.send({ to: user.email }); }
+    app.post('/', ({ body: { kind, user } }) => retry(async () => {
+      const existing = await findUser(user.email);
+      if (!existing) await createUser(kind, user);
+    }));`;
+  expect(await raised('require-idempotency-key', code)).toEqual(expected);
+});

@@ -8,8 +8,10 @@ import {
   expectsDuplicates,
   hasFreshTarget,
   insertedColumns,
+  insertsIntoUnnamedTable,
   isOnCompletionRecord,
   pathOf,
+  precedes,
   runsInAttempt,
   separateClaimOf,
   sideEffectsOfFunction,
@@ -33,7 +35,13 @@ export function effectAfterChecks(
   }
   if (check === 'recorded') return { effect: 'unknown' };
   if (check === 'broken' || !looksGuarded) return { effect: 'write' };
-  return check === 'doubtful' ? { effect: 'write', doubt: 'checked' } : { effect: 'unknown' };
+  const isDoubtful = check === 'doubtful' || (check === 'none' && found !== undefined && followsUnnamedInsert(program, found));
+  return isDoubtful ? { effect: 'write', doubt: 'checked' } : { effect: 'unknown' };
+}
+
+/** An earlier insert stops the second attempt only if its table has a unique key, which cannot be looked up. */
+function followsUnnamedInsert(program: Program, { write, work }: WriteInAttempt): boolean {
+  return work.effects.some((earlier) => insertsIntoUnnamedTable(program, earlier.effect) && precedes(earlier, write));
 }
 
 /** Whether the write follows the insert of an operation's id that cannot stop it. */
