@@ -9,6 +9,10 @@ export function isInProcess(program: Program, ref: Ref, depth = 0): boolean {
   if (exceeds(depth, 'summaries.chainLinks')) return false;
   const options = possibleValuesOf(program.evaluate(ref)).filter(({ is }) => is !== 'undefined' && is !== 'constant');
   if (options.length > 0 && options.every((one) => isLocal(program, one, depth))) return true;
+  // A runtime's own module, such as `bun:sqlite`, resolves to no package.
+  const written = ref.unit.value(ref.id);
+  if (written?.kind === 'import' || written?.kind === 'module')
+    return written.specifier.includes(':') && localPackages.has(written.specifier);
   const from = takenFrom(ref);
   return from !== undefined && isInProcess(program, { ...ref, id: from }, depth + 1);
 }

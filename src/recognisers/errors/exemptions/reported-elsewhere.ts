@@ -1,7 +1,7 @@
 /** Recognises failures that are reported outside their handler: by a later test, by an earlier handler or by every caller. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, mentions } from '../../../link/dataflow/index.ts';
-import { exitsOf, functionBody, innerBlocks, isNegation, isRegion, methodCalls, nodesIn } from '../../../link/ir/index.ts';
+import { exitsOf, EXPRESSION, functionBody, innerBlocks, isNegation, isRegion, methodCalls, nodesIn } from '../../../link/ir/index.ts';
 import type { Block, CallEvent, FileUnit, Node, Value, ValueId } from '../../../link/ir/index.ts';
 import { argument, calleeText, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
@@ -11,6 +11,11 @@ import { isNamedAsLookup } from '../outcome/lookups.ts';
 import { isNullishText } from '../outcome/plain-values.ts';
 import { containsLog, usesError } from '../propagation/reporting.ts';
 import { isLog } from '../flow/logging.ts';
+import { UNDEFINED, type Known } from '../flow/model.ts';
+import { FailureState, truthOf } from '../flow/state.ts';
+
+/** `{}` in place of a response. Other fields stay unknown, because a real result may lack them too. */
+const EMPTY_REPLY: Known = { is: 'object', fields: ['status', 'statusCode', 'ok'].map((field) => [field, UNDEFINED]) };
 
 /** Whether a statement counts as a report. */
 type Reports = (program: Program, unit: FileUnit, node: Node) => boolean;
@@ -46,15 +51,29 @@ export function isLoggedByInterceptor(program: Program, { callee }: ReachedCall)
 
 /** Every caller is like `if (!(await exists(id))) throw …`. For `null` not every throw counts, since it may mean "not found". */
 export function allCallersFailOn(program: Program, handler: Handler, fallback: string | undefined): boolean {
-  if (fallback !== 'false' && !isNullishText(fallback)) return false;
+  if (fallback !== 'false' && fallback !== '{}' && !isNullishText(fallback)) return false;
   const reports = fallback === 'false' ? reportsAnyFailure : isAction(program, handler) ? failsUnspecifically : sendsServerError;
   const callers = likelyCallers(program, handler);
   return (
     callers.length > 0 &&
     callers.every(({ unit, call }) =>
-      reportsMissingResult(program, unit, functionBody(unit, call.function), valuesHoldingResult(unit, call), reports),
+      fallback === '{}'
+        ? reportsEmptyReply(program, { unit, call })
+        : reportsMissingResult(program, unit, functionBody(unit, call.function), valuesHoldingResult(unit, call), reports),
     )
   );
+}
+
+/** `const { status } = await load(); if (status !== 200) throw …` */
+function reportsEmptyReply(program: Program, { unit, call }: CallRef): boolean {
+  const state = new FailureState(unit);
+  for (const result of valuesHoldingResult(unit, call)) state.set(result, EMPTY_REPLY);
+  return nodesIn(functionBody(unit, call.function)).some((node) => {
+    if (node.kind !== 'branch' || node.form !== 'if') return false;
+    const truth = truthOf(state.valueOf(node.test));
+    const readsField = flowsFrom(unit, node.test, { edges: EXPRESSION, matches: (_, id) => state.carriedBy(id) === UNDEFINED }).found;
+    return readsField && truth !== undefined && alwaysReports(program, unit, truth ? node.then : node.else, reportsAnyFailure);
+  });
 }
 
 /** A function that only creates or sends something looks nothing up, so its `null` means that it failed. */
@@ -76,16 +95,19 @@ function likelyCallers(program: Program, { unit, fn }: Handler): readonly CallRe
 
 /** `if (!result) report();` or `if (result) {…} else report();` */
 function reportsMissingResult(program: Program, unit: FileUnit, body: Block, results: ReadonlySet<ValueId>, reports: Reports): boolean {
-  // A report under a further condition is about something else.
-  const alwaysReports = (block: Block): boolean =>
-    block.some(
-      (node) => reports(program, unit, node) || (isRegion(node) && node.kind !== 'branch' && innerBlocks(node).some(alwaysReports)),
-    );
   return nodesIn(body).some((node) => {
     if (node.kind !== 'branch' || node.form !== 'if') return false;
-    if (testsForAbsence(unit, node.test, results)) return alwaysReports(node.then);
-    return mentions(unit, node.test, results) && alwaysReports(node.else);
+    if (testsForAbsence(unit, node.test, results)) return alwaysReports(program, unit, node.then, reports);
+    return mentions(unit, node.test, results) && alwaysReports(program, unit, node.else, reports);
   });
+}
+
+/** A report under a further condition is about something else. */
+function alwaysReports(program: Program, unit: FileUnit, block: Block, reports: Reports): boolean {
+  const isInside = (inner: Block): boolean => alwaysReports(program, unit, inner, reports);
+  return block.some(
+    (node) => reports(program, unit, node) || (isRegion(node) && node.kind !== 'branch' && innerBlocks(node).some(isInside)),
+  );
 }
 
 /** `!row`, `row === undefined`, `rows.length === 0`, `!row || !row.ok` */

@@ -71,6 +71,7 @@ function returnsNothingOnSuccess({ fn, block, isCallback }: Handler): boolean {
 
 /** Whether `null` is also returned on success, or means "not found". */
 function isNullARealResult(program: Program, handler: Handler): boolean {
+  if (isProbe(program, handler)) return false;
   const { fn } = handler;
   const results = successResults(program, handler);
   if (results.some(({ unit, value }) => value !== undefined && isNullishText(plainValueText(program, unit, value)))) return true;
@@ -80,6 +81,10 @@ function isNullARealResult(program: Program, handler: Handler): boolean {
   // If success always gives a list, "not found" is the empty list.
   const returnsList = /\[\]\s*\|\s*(null|undefined)>?$/.test(fn.returnType?.text ?? '') || (results.length > 0 && results.every(isList));
   return isNamedAsLookup(fn) && !returnsList && handler.remoteCalls.every((call) => throwsIfNotFound(program, call));
+}
+
+function isProbe(program: Program, { remoteCalls }: Handler): boolean {
+  return remoteCalls.length > 0 && remoteCalls.every((call) => checksAvailability(program, call));
 }
 
 function isList({ unit, value }: Returned): boolean {
@@ -97,8 +102,8 @@ function throwsIfNotFound(program: Program, { ref, callee }: ReachedCall): boole
 
 /** True for `exists(id)` or `return rows.length > 0`. For a probe, `isConnected()` or `return status === 200`, `false` covers an outage. */
 function isFalseARealResult(program: Program, handler: Handler): boolean {
-  const { fn, remoteCalls } = handler;
-  if (remoteCalls.length > 0 && remoteCalls.every((call) => checksAvailability(program, call))) return false;
+  if (isProbe(program, handler)) return false;
+  const { fn } = handler;
   if (fn.parameters.length === 0 && PROBE_FUNCTION.test(fn.name ?? '')) return false;
   return (
     isNamedAsPredicate(fn) ||

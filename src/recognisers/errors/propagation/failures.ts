@@ -124,14 +124,19 @@ function failuresOfCallee(program: Program, ref: CallRef, callee: Callee, lookup
   }
   // The callee is unresolved. How its client is injected or constructed may still show that it is remote.
   const presumed = presumedRemote(program, ref, callee);
-  if (presumed !== undefined) return { ...NO_FAILURES, calls: [{ ref, callee: presumed }] };
+  if (presumed !== undefined) return failuresOfPresumed(program, ref, presumed);
   if (lookup === 'resolved-only') return NO_FAILURES;
   // Project functions with the callee's name are better evidence than the words of that name.
   const candidates = functionsWithSameName(program, ref, callee);
   if (candidates.length > 0) return failuresByMajority(program, ref, candidates);
   const named = remoteByName(ref, callee);
-  const isRemote = named !== undefined && !isInProcess(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame });
-  return isRemote ? { ...NO_FAILURES, calls: [{ ref, callee: named }] } : NO_FAILURES;
+  return named === undefined ? NO_FAILURES : failuresOfPresumed(program, ref, named);
+}
+
+/** `db.query('UPDATE …')` looks remote even if `db` is an embedded database. */
+function failuresOfPresumed(program: Program, ref: CallRef, callee: ReachedCall['callee']): Failures {
+  const isLocal = isInProcess(program, { unit: ref.unit, id: ref.call.callee, frame: ref.frame });
+  return isLocal ? NO_FAILURES : { ...NO_FAILURES, calls: [{ ref, callee }] };
 }
 
 function canFailRemotely(operation: Operation): boolean {
