@@ -130,6 +130,15 @@ function createProgram(finish: (exitCode: number) => void): Command {
     });
 
   program
+    .command('restarts')
+    .description('restart servers under the cures and edits for a dropped connection; needs a build')
+    .argument('[suite...]', 'postgres, redis, optional-redis, mysql or rabbitmq')
+    .action(async (names: string[]) => {
+      const { main } = await import('./restarts/run.ts');
+      finish(await main(names));
+    });
+
+  program
     .command('acks')
     .description('measure what acknowledges a message')
     .argument('[package...]', 'packages in lab/acks/proofs, such as bullmq')

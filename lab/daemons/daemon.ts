@@ -79,20 +79,21 @@ function isExecutable(file: string): boolean {
 }
 
 /** Starts it, and waits until it takes connections. */
-export async function launch(command: DaemonCommand, port: number, isReady = takesConnections): Promise<ChildProcess> {
+export async function launch(command: DaemonCommand, port: number, kind: DaemonKind): Promise<ChildProcess> {
+  const { ready: isReady = takesConnections, stopSignal = 'SIGKILL' } = kind;
   const child = spawn(command.program, command.args, {
     stdio: 'ignore',
     env: { ...process.env, ...command.environment },
     ...command.user,
   });
   child.on('error', () => child.kill());
-  const until = performance.now() + 60_000;
+  const until = performance.now() + 180_000;
   while (performance.now() < until) {
     if (await isReady(port)) return child;
     if (child.exitCode !== null) throw new Error(`${path.basename(command.program)} ended with ${child.exitCode}`);
     await sleep(50);
   }
-  child.kill('SIGKILL');
+  child.kill(stopSignal);
   throw new Error(`${path.basename(command.program)} did not get ready`);
 }
 

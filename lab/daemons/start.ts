@@ -1,9 +1,10 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { until } from '../harness/until.ts';
 import { freePort } from '../servers/listen.ts';
 import { consul } from './consul.ts';
-import { findProgram, launch, type DaemonKind, type DaemonName } from './daemon.ts';
+import { findProgram, launch, takesConnections, type DaemonKind, type DaemonName } from './daemon.ts';
 import { etcd } from './etcd.ts';
 import { mariadb } from './mariadb.ts';
 import { memcached, mosquitto, nats } from './plain.ts';
@@ -34,6 +35,13 @@ export interface Daemon {
   readonly stop: () => void;
 }
 
+export interface RestartableDaemon extends Daemon {
+  /** Ends the server, and keeps its data. */
+  readonly halt: (signal: NodeJS.Signals) => Promise<void>;
+  /** Starts it again on the same port. */
+  readonly resume: () => Promise<void>;
+}
+
 /** Why the server cannot be had on this machine; undefined when it can. */
 export function missing(server: DaemonName | DaemonKind): string | undefined {
   const { program, debian, conda = program, requires } = kindOf(server);
@@ -43,15 +51,24 @@ export function missing(server: DaemonName | DaemonKind): string | undefined {
 }
 
 /** Starts a real server on a free port of 127.0.0.1, with a folder of its own that goes with it. */
-export async function start(server: DaemonName | DaemonKind): Promise<Daemon> {
+export async function start(server: DaemonName | DaemonKind): Promise<RestartableDaemon> {
   const kind = kindOf(server);
   const program = findProgram(kind.program);
   if (program === undefined) throw new Error(missing(kind));
   const folder = mkdtempSync(path.join(tmpdir(), `lab-${kind.program}-`));
   const port = await freePort();
-  const child = await launch(await kind.command({ program, port, folder }), port, kind.ready);
+  const command = await kind.command({ program, port, folder });
+  let child = await launch(command, port, kind);
   return {
     port,
+    halt: async (signal) => {
+      child.kill(signal);
+      await until(`${kind.program} has ended`, () => child.exitCode !== null || child.signalCode !== null);
+      await until(`${kind.program} has freed its port`, async () => !(await takesConnections(port)));
+    },
+    resume: async () => {
+      child = await launch(command, port, kind);
+    },
     stop: () => {
       child.kill(kind.stopSignal ?? 'SIGKILL');
       rmSync(folder, { recursive: true, force: true, maxRetries: 5 });

@@ -34,6 +34,7 @@ it.each([
   'coordination',
   'leaders',
   'pgbouncer',
+  'restarts',
   'acks',
   'rejections',
 ])('%s is listed, has its own help and hides no library', async (name) => {
@@ -53,6 +54,7 @@ it.each([
   ['hazards --updat', "unknown option '--updat'"],
   ['check axios', 'too many arguments'],
   ['hazards --update nothing', 'No such scenario: nothing.'],
+  ['restarts nothing', 'No such suite: nothing.'],
   ['faults nothing', 'No such case: nothing.'],
   ['timeouts nothing', 'no form nothing.'],
   ['systems nothing', 'No such runtime: nothing.'],

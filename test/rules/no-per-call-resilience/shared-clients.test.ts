@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { ON_BORROWED } from '../../../lab/restarts/suite.ts';
 import { cures } from '../../../rules/shared/advice/cures.ts';
 import { messages, APP } from '../../support/rules/messages.ts';
 
@@ -6,7 +7,7 @@ describe('a client that is to be shared', () => {
   const AMQP = 'const client = await connect(process.env.BROKER); await client.createChannel();';
   const REDIS = "const client = createClient(); await client.get('a');";
   const LISTENER = "Give it an `'error'` listener, or a dropped connection ends the process.";
-  const BORROWED = "client.on('error', (error) => console.error(error.message)))`, and call `release()` in `finally`.";
+  const BORROWED = `\`${ON_BORROWED}\`, and call \`release()\` in \`finally\`.`;
   const WAITS = `${LISTENER} With one, \`connect()\` waits instead of failing while Redis is down.`;
 
   it.each([

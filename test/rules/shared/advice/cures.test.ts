@@ -4,6 +4,7 @@ import { riskKinds } from '../../../../checklist/guidelines/risk-kinds.ts';
 import { retryCases } from '../../../../lab/faults/cases/retries.ts';
 import { cureScenarios } from '../../../../lab/hazards/cures/index.ts';
 import { sourcesOf } from '../../../../lab/hazards/cures/results.ts';
+import { suites } from '../../../../lab/restarts/suites.ts';
 import { cures, type Cure, type VariantProof } from '../../../../rules/shared/advice/cures.ts';
 import { rules } from '../../../../rules/registry.ts';
 import { expiringLockExample } from '../../../../rules/require-lock-ttl/advice.ts';
@@ -54,6 +55,7 @@ describe("a wording in a store's syntax", () => {
   const inLab = (file: string) => new URL(`../../../../lab/${file}`, import.meta.url);
   const HAS_RUN: Record<VariantProof['lab'], (id: string) => boolean> = {
     hazards: (id) => id in cureScenarios,
+    restarts: (id) => id in suites,
     faults: (id) => id in retryCases,
     coordination: (id) => existsSync(inLab(`coordination/results/${id}.json`)),
     proofs: (id) => readFileSync(inLab(`results/${id}.json`), 'utf8').includes('"locks.set-nx"'),

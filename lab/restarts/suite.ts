@@ -1,0 +1,69 @@
+import type { DaemonKind, DaemonName } from '../daemons/daemon.ts';
+
+/** `dead`: the process lives, but its work fails or hangs. `exits`: it ends with `EXIT_CODE`. */
+export type Outcome = 'works' | 'dead' | 'crashes' | 'exits';
+
+export interface Subject {
+  readonly title: string;
+  readonly client: readonly [name: string, version: string];
+  /** A module that connects to `process.env.PORT`. It exports `probe({ round, isUp })`, which rejects until its work succeeds. */
+  readonly source: string;
+  /** After each step. The last one also stands for all later steps. */
+  readonly expected: readonly Outcome[];
+  /** The code and steps that its cured twin runs. `check` must print each of them. */
+  readonly prints?: readonly string[];
+  /** It follows the advice, so it may have no finding; `low` allows one that does not block. */
+  readonly leaves?: 'nothing' | 'low';
+  /** What runs is the source after `fix`. */
+  readonly isFixed?: true;
+}
+
+export interface Step {
+  readonly halt?: NodeJS.Signals;
+  readonly isUp: boolean;
+}
+
+export interface Suite {
+  readonly server: DaemonName | DaemonKind;
+  /** The subjects start after the first step. */
+  readonly steps: readonly [Step, ...Step[]];
+  readonly subjects: readonly Subject[];
+}
+
+export const restartsBy = (...signals: readonly NodeJS.Signals[]): Suite['steps'] => [
+  { isUp: true },
+  ...signals.map((halt) => ({ halt, isUp: true })),
+];
+
+export const EXIT_CODE = 70;
+export const LOGS = ".on('error', (error) => console.error(error.message))";
+export const ON_BORROWED = `.on('connect', (client) => client${LOGS})`;
+export const NEVER_RECONNECTS = ['Use a pool', 'reconnect with backoff', 'only once it has connected', 'subscribe again', 'Or exit'];
+export const THROWS = ".on('error', (error) => { throw error; })";
+export const exitsOn = (event: string): string => `.on('${event}', () => process.exit(${EXIT_CODE}))`;
+
+export const CURED = { expected: ['works'], leaves: 'nothing' } as const;
+export const EXITS = { expected: ['works', 'exits'], leaves: 'low' } as const;
+export const CRASHES = { expected: ['works', 'crashes'] } as const;
+export const DIES = { expected: ['works', 'dead'] } as const;
+
+/** A probe that sends the round's name, and succeeds once a subscriber has added it to `heard`. */
+export const hearing = (send: string): string => `
+  const heard = new Set();
+  export async function probe({ round }) {
+    await ${send};
+    if (!heard.has(round)) throw new Error('nothing heard');
+  }`;
+
+/** Runs `open`, and again with backoff when it throws or calls `reconnect()`. */
+export const reconnecting = (open: string): string => `
+  let failures = 0, timer;
+  function reconnect() {
+    clearTimeout(timer);
+    timer = setTimeout(() => open().catch(reconnect), Math.min(100 * 2 ** failures++, 1000));
+  }
+  async function open() {
+    ${open}
+    failures = 0;
+  }
+  await open();`;
