@@ -75,9 +75,9 @@ export function isWriteTime(name: string): boolean {
 export const DECIDING_LOG = heuristic(/ (ledger|outbox|stream|bids?|eventlogs?) /, [' ledger entries '], [' status history ']);
 /** By `tableKey`. A chat's members have a role too, but no order. */
 export const CHAT_TABLE = heuristic(
-  /(message|msg|(?<!re)turn|chat|conversation|transcript)s?(history|log)?(table)?$/,
+  /(message|msg|(?<!re)turn|(?<!users?(to|on)?)(chat|conversation)|chat(?=history|log)|transcript)s?(history|log)?(table)?$/,
   ['coachmessage', 'chathistory'],
-  ['chatmember', 'rolehistory', 'messageevent'],
+  ['chatmember', 'userchat', 'rolehistory', 'messageevent'],
 );
 export const SPEAKER_COLUMN = heuristic(/^(role|sender(type|role)?|speaker|direction|isuser|isbot)$/, ['role'], ['status']);
 export const PARENT_KEY = heuristic(/.(id|key|code)$|^phone/, ['threadid'], ['id']);

@@ -1,7 +1,7 @@
 /** The functions that other concepts may import from this one. */
 export { literalFieldsIn, valuesWrittenTo } from './code/fields.ts';
 export { argumentContextOf } from './code/receiving-call.ts';
-export { hasMemberAccess } from './code/values.ts';
+export { hasMemberAccess, literalText } from './code/values.ts';
 export { comparisonsIn } from './comparisons/in-code.ts';
 export { filterConditionsIn } from './comparisons/in-filters.ts';
 export { builderConditionsIn } from './comparisons/in-queries.ts';

@@ -1,9 +1,10 @@
 /** How a table's columns are declared. */
 import { unitsMentioning } from '../../link/callgraph/index.ts';
-import { argumentId, callsNamed, literalProperties, type FileUnit } from '../../link/ir/index.ts';
+import { argumentId, callsNamed, literalProperties, literalProperty, type FileUnit } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { columnsOfMigrations, fieldsOfPrismaModel, schemaName, tableKey } from '../../link/sql/index.ts';
-import { textOf, textOfFile, variableNamesOf, type Program } from '../../link/values/index.ts';
+import { textOf, textOfFile, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
+import { modelClassOf } from '../../models/side-effects/index.ts';
 import { prismaSchemasOf } from '../../models/summaries/index.ts';
 import { migrationsAround } from './table-index.ts';
 
@@ -17,6 +18,14 @@ export const declaredColumns = defineQuery(
   },
   { key: (_program, { path }, table) => `${path}#${table}` },
 );
+
+/** Whether the call's entity marks the field with `@CreateDateColumn()`, and gives it no default of its own. */
+export function isStampedByStore(program: Program, ref: CallRef, field: string): boolean {
+  const { unit = ref.unit, class: model } = modelClassOf(program, ref) ?? {};
+  const { decorators = [] } = unit.class(model)?.fields.find(({ name }) => name === field) ?? {};
+  const stamps = callsNamed(unit, [...program.catalog.terms('stamped-by-store').keys()]);
+  return stamps.some((call) => decorators.includes(call.result) && literalProperty(unit, argumentId(call, 0), 'default') === undefined);
+}
 
 function drizzleTable(program: Program, from: FileUnit, table: string): { name: string; columns: [string, string][] } | undefined {
   for (const unit of [from, ...unitsMentioning(program, from, 'drizzle-orm')]) {

@@ -2,7 +2,7 @@
 export { assignedStates, assignedText, assignedValues, assignmentTo, clearsColumn, writtenColumns } from './assigned-values.ts';
 export { callsFollowing, pathsTo, readsBehind, statementsAfter, statementsFrom, textsOf, type Claim } from './claim-runs.ts';
 export { agedColumns, matchesClaimed, selectedStates, testsAge } from './claimed-rows.ts';
-export { declaredColumns } from './columns.ts';
+export { declaredColumns, isStampedByStore } from './columns.ts';
 export { isCount, isPoll, selectsByIdentity } from './polls.ts';
 export {
   allStatements,

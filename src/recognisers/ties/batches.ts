@@ -10,7 +10,7 @@ import { callerArguments } from '../../models/clock/index.ts';
 import { databaseOf, mayHaveUnknownMembers, sharesTransaction, sqlOperand, transactionsOn } from '../../models/side-effects/index.ts';
 import type { Operand } from '../../models/side-effects/index.ts';
 import { boundSql } from '../../models/summaries/index.ts';
-import { argumentContextOf, literalFieldsIn, receiverNames } from '../clocks/index.ts';
+import { argumentContextOf, literalFieldsIn, literalText, receiverNames } from '../clocks/index.ts';
 import type { TableStatement } from '../tables/index.ts';
 import { statementAround, tableAt } from './statements.ts';
 
@@ -28,10 +28,10 @@ export interface Batch {
   readonly spansStatements?: true;
 }
 
-const INSERTS = ['createMany', 'createManyAndReturn', 'insertMany', 'bulkCreate', 'insert', 'values'];
+const INSERTS = ['createMany', 'createManyAndReturn', 'insertMany', 'bulkCreate', 'insert', 'values', 'save'];
 
 const isChat = (name = ''): boolean => CHAT_TABLE.test(tableKey(name));
-const areSeveral = ({ rows }: Batch): boolean => rows.length > 1 || rows[0]?.each !== undefined;
+export const areSeveral = (rows: readonly Row[]): boolean => rows.length > 1 || rows[0]?.each !== undefined;
 const loopAround = (unit: FileUnit, call: CallEvent): Span | undefined =>
   enclosing(unit, call).findLast(({ region }) => region.kind === 'loop')?.region.span;
 
@@ -39,8 +39,8 @@ export function batchesIn(program: Program, unit: FileUnit): readonly Batch[] {
   const inserts = [...ormInserts(program, unit), ...sqlInserts(program, unit)].filter(({ rows }) =>
     rows.some(({ fields }) => [...fields.keys()].some((name) => SPEAKER_COLUMN.test(name))),
   );
-  const single = inserts.filter((one) => !areSeveral(one) && databaseOf(program, one.statement.effect)?.name === 'PostgreSQL');
-  return [...inserts, ...single.flatMap((one) => transactionFrom(program, one, single))].filter(areSeveral);
+  const single = inserts.filter((one) => !areSeveral(one.rows) && databaseOf(program, one.statement.effect)?.name === 'PostgreSQL');
+  return [...inserts, ...single.flatMap((one) => transactionFrom(program, one, single))].filter(({ rows }) => areSeveral(rows));
 }
 
 function ormInserts(program: Program, unit: FileUnit): readonly Batch[] {
@@ -95,7 +95,8 @@ function originsOf(program: Program, list: Ref): readonly Ref[] {
 }
 
 function rowsOf(program: Program, { unit, id: list }: Ref): readonly Row[] {
-  const rowAt = (id: Ref['id'], each?: Span): readonly Row[] => {
+  const rowAt = (row: Ref['id'], each?: Span): readonly Row[] => {
+    const id = (unit.callName(unit.callOf(row)) === 'create' ? argumentId(unit.callOf(row), 0) : undefined) ?? row;
     // A spread may bring a time of its own.
     if (unit.value(id)?.kind !== 'object' || mayHaveUnknownMembers(program, program.evaluate({ unit, id }))) return [];
     return [{ each, fields: new Map(fieldsOf(program, { unit, id }).map(({ key, ref }) => [schemaName(key), ref])) }];
@@ -116,9 +117,10 @@ function rowsOf(program: Program, { unit, id: list }: Ref): readonly Row[] {
   return returnedIds(callback.body).flatMap((id) => rowAt(id, callback.span));
 }
 
-/** `[message]`, or the `messages` of the AI SDK's `onFinish`, which are normally just the answer. */
+/** `[message]`, `all.slice(-1)`, or the `messages` of the AI SDK's `onFinish`, which are normally just the answer. */
 function holdsOneMessage({ unit, id }: Ref): boolean {
-  const list = unit.value(id);
+  const [list, call] = [unit.value(id), unit.callOf(id)];
+  if (unit.callName(call) === 'slice') return literalText(unit, argumentId(call, 0) ?? id) === '-1';
   if (list?.kind === 'array') return list.elements.length === 1 && list.elements[0]?.spread !== true && pushesTo(unit, id).length === 0;
   const event = list?.kind === 'member' ? unit.value(list.object) : undefined;
   const uses = event?.kind === 'parameter' ? usesOfValue(unit, unit.function(event.function)?.value) : [];

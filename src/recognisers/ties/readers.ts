@@ -1,24 +1,22 @@
 /** The queries that read a chat in the order of a time. */
-import { derivedFrom, search } from '../../link/dataflow/index.ts';
-import { CHAT_TABLE, isTimeColumn, ORDER_OPTION, SPEAKER_COLUMN } from '../../link/heuristics/index.ts';
-import { argumentId, argumentIds, arrayElements, callsNamed, contains, functionLiteral, presentIds } from '../../link/ir/index.ts';
-import { literalProperties, literalProperty, locate, returnedIds, type FileUnit, type ValueId } from '../../link/ir/index.ts';
-import type { Location } from '../../link/program-facts.ts';
+import { search, spreadFrom } from '../../link/dataflow/index.ts';
+import { CHAT_TABLE, isTimeColumn, ORDER_OPTION, PARENT_KEY, SPEAKER_COLUMN } from '../../link/heuristics/index.ts';
+import { argumentId, argumentIds, arrayElements, functionLiteral, presentIds, usesOfValue } from '../../link/ir/index.ts';
+import { literalProperties, literalProperty, returnedIds, type FileUnit, type Use, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { joinedTable, listedIn, schemaName } from '../../link/sql/index.ts';
 import { lastSegment, textOf, variableNamesOf, type Program } from '../../link/values/index.ts';
-import { argumentContextOf, sortOrdersIn } from '../clocks/index.ts';
+import { argumentContextOf, sortCallsIn, sortOrdersIn } from '../clocks/index.ts';
+import type { TableStatement } from '../tables/index.ts';
 import { statementAround, tableAt } from './statements.ts';
 
 /** Columns are named by `schemaName`, except for `time`. */
 export interface Reader {
-  readonly location: Location;
   readonly table: string;
   readonly time: string;
   /** The query's other sort keys. */
   readonly tieBreaks: readonly string[];
-  /** The fields by which code sorts the result again. */
-  readonly sortedAgainBy: readonly string[];
+  readonly statement: TableStatement;
   /** The columns that select the rows. */
   readonly keys: readonly string[];
   /** The table from which they are loaded as a relation. */
@@ -52,20 +50,14 @@ function readerAt(program: Program, unit: FileUnit, sort: ValueId): Reader | und
 
   const isOther = (name: string): boolean => schemaName(name) !== schemaName(first);
   const selected = sql === undefined ? given(/^(?:select|columns)$/) : listedIn(sql, 'select');
-  if (selected.length > 0 && !selected.some(isOther)) return undefined;
+  if (selected.length > 0 && selected.filter(isOther).every((name) => PARENT_KEY.test(schemaName(name)))) return undefined;
+  if ([statement.ref.call, ...chain].some(({ result }) => usesOnlyTime(unit, result, first))) return undefined;
   const parent = joined === undefined && table !== statement.table ? statement.table : undefined;
   const tests = statement.filter.filter(({ operator, constants = [] }) => operator !== '!=' && constants.length < 2);
   const filter = parent === undefined ? tests.map(({ column }) => column) : columnsIn(unit, literalProperty(unit, sort, 'where'));
   if (filter.some((name) => SPEAKER_COLUMN.test(schemaName(name)))) return undefined;
-  return {
-    location: locate(unit, statement.ref.call.span),
-    table,
-    parent,
-    time: lastSegment(first),
-    tieBreaks: others.filter(isOther).map(schemaName),
-    sortedAgainBy: comparedFields(program, unit, statement.ref.call.result).filter(isOther),
-    keys: (joined?.keys ?? filter).filter(isOther).map(schemaName),
-  };
+  const keys = (joined?.keys ?? filter).filter(isOther).map(schemaName);
+  return { statement, table, parent, keys, time: lastSegment(first), tieBreaks: others.filter(isOther).map(schemaName) };
 }
 
 /** The columns of `'a desc, b'`, `[{ a: 'asc' }]`, `{ alias: t.a }` and `(t) => [asc(t.a)]`. An unresolved one has its variable's name. */
@@ -86,12 +78,23 @@ function columnsIn(unit: FileUnit, start: ValueId | undefined): readonly string[
   return visited.flatMap((id) => (partsOf(id) ? [] : namesOf(id))).filter((name) => !/^(?:asc|desc|ascending|nullsFirst)$/i.test(name));
 }
 
-function comparedFields(program: Program, unit: FileUnit, result: ValueId): readonly string[] {
-  const { ids } = derivedFrom(program, unit, [result]);
-  const comparators = callsNamed(unit, ['sort', 'toSorted'])
-    .filter((call) => presentIds(unit.receiverId(call)).some((id) => ids.has(id)))
-    .flatMap((call) => functionLiteral(unit, argumentId(call, 0)) ?? []);
-  return comparators.flatMap(({ span }) =>
-    unit.facts.values.flatMap((value) => (value.kind === 'member' && contains(span, value.span) ? schemaName(String(value.property)) : [])),
-  );
+/** Whether the code takes nothing from these rows but their time or their number. */
+function usesOnlyTime(unit: FileUnit, rows: ValueId, time: string): boolean {
+  const isTaken = (id: ValueId): boolean => [schemaName(time), 'length'].includes(schemaName(unit.identifier(id) ?? ''));
+  const usesOf = (id: ValueId): readonly Use[] => (isTaken(id) ? [] : usesOfValue(unit, id));
+  const { visited } = search([rows], { next: (id) => usesOf(id).flatMap((use) => ('by' in use ? use.by : [])) });
+  const readsOtherField = (use: Use): boolean => use.as === 'object' && !isTaken(use.by) && /\D/.test(String(use.property));
+  return visited.some(isTaken) && visited.flatMap(usesOf).every((use) => ('by' in use ? !readsOtherField(use) : use.as === 'test'));
 }
+
+/** Whether code in any file may sort the result by more than its time. */
+export const isSortedAgain = defineQuery((program: Program, { statement: { ref, effect }, time }: Reader): boolean => {
+  // An object that holds the rows under another name is taken for a wider context, whose other lists may be sorted.
+  const leavesList = (use: Use): boolean => use.as === 'part' || (use.as === 'property' && !/^(?:messages|rows|data)$/.test(use.key));
+  return spreadFrom(program, [{ unit: ref.unit, id: ref.call.result }], leavesList).values.some(({ unit, id }) =>
+    sortCallsIn(unit).some((call) => {
+      if (effect.statement.chain.includes(call) || ![unit.receiverId(call), argumentId(call, 0)].includes(id)) return false;
+      return functionLiteral(unit, argumentId(call, 0))?.parameters.every(({ value }) => usesOnlyTime(unit, value, time)) !== true;
+    }),
+  );
+});

@@ -3,15 +3,16 @@ import { unitsInScope } from '../../link/callgraph/index.ts';
 import { sourcesOf } from '../../link/dataflow/index.ts';
 import { PARENT_KEY } from '../../link/heuristics/index.ts';
 import { contains, isSameSyntax, locate, OPERATOR, variableReadBy, type FileUnit, type Span, type ValueId } from '../../link/ir/index.ts';
-import type { ClockDecision } from '../../link/program-facts.ts';
+import { functionBody, walk } from '../../link/ir/index.ts';
+import type { ClockDecision, Location } from '../../link/program-facts.ts';
 import { schemaName } from '../../link/sql/index.ts';
-import { callees, type Program } from '../../link/values/index.ts';
+import { callees, textOf, type Program } from '../../link/values/index.ts';
 import { clockReadingAt, derivationOf, type ClockReading } from '../../models/clock/index.ts';
 import type { Operand } from '../../models/side-effects/index.ts';
 import { hasMemberAccess } from '../clocks/index.ts';
-import { declaredColumns } from '../tables/index.ts';
-import { batchesIn, type Batch, type Row } from './batches.ts';
-import { readersIn, type Reader } from './readers.ts';
+import { declaredColumns, isStampedByStore } from '../tables/index.ts';
+import { areSeveral, batchesIn, type Batch, type Row } from './batches.ts';
+import { isSortedAgain, readersIn, type Reader } from './readers.ts';
 
 /** In PostgreSQL, these stand still during a transaction. */
 const STORE_TIME = /(?<!\.)\bnow ?\(\)|current_timestamp|defaultNow|unixepoch/i;
@@ -23,14 +24,24 @@ export function tiesIn(program: Program, unit: FileUnit): readonly ClockDecision
   const ties = batchesIn(program, unit).flatMap((batch): readonly ClockDecision[] => {
     const readers = unitsInScope(program, unit)
       .flatMap((file) => readersIn(program, file))
-      .filter((reader) => reader.table === batch.table && readsTogether(batch, reader) && leavesTie(program, batch, reader));
+      .filter((reader) => reader.table === batch.table && readsTogether(batch, reader) && leavesTie(program, batch, reader))
+      .filter((reader) => areSeveral(batch.rows.filter((row) => !leavesOut(reader, row))) && !isSortedAgain(program, reader));
     if (readers[0] === undefined) return [];
-    const readings = readers.map(({ location }) => ({ location, message: 'sorted by that time here' }));
-    const location = locate(unit, batch.statement.ref.call.span);
-    return [{ location, clock: 'wall', decides: 'order', isTie: true, subject: readers[0].time, readings }];
+    const locationOf = ({ statement: { ref } }: Batch | Reader): Location => locate(ref.unit, ref.call.span);
+    const readings = readers.map((reader) => ({ location: locationOf(reader), message: 'sorted by that time here' }));
+    return [{ location: locationOf(batch), clock: 'wall', decides: 'order', isTie: true, subject: readers[0].time, readings }];
   });
   // Several callers may pass their rows to one insert.
   return [...new Map(ties.map((tie) => [tie.location.start.offset, tie])).values()];
+}
+
+/** As `role <> 'system'` does with the prompt. */
+function leavesOut({ statement }: Reader, { fields }: Row): boolean {
+  return statement.filter.some(({ column, operator, constants = [] }) => {
+    const value = fields.get(schemaName(column));
+    const text = typeof value === 'object' ? textOf(value.unit.value(value.id)) : value?.replaceAll("'", '');
+    return operator === '!=' && text !== undefined && constants.includes(text);
+  });
 }
 
 /** A broadcast has one row for each thread, so no reader gets two of them. */
@@ -63,12 +74,14 @@ function hasOneValue(rows: readonly Row[], column: string): boolean {
   });
 }
 
-function leavesTie(program: Program, batch: Batch, { time, tieBreaks, sortedAgainBy }: Reader): boolean {
+function leavesTie(program: Program, batch: Batch, { time, tieBreaks }: Reader): boolean {
   const declared = declaredColumns(program, batch.statement.ref.unit, batch.table);
-  const laterKeys = sortedAgainBy.filter((name) => declared.has(name) || batch.rows.some(({ fields }) => fields.has(name)));
+  const writes = [...batch.statement.ref.unit.index.memberWrites.values()].flat();
+  if (writes.some(({ property }) => schemaName(String(property)) === schemaName(time))) return false;
+  const declaration = declared.get(schemaName(time)) ?? (isStampedByStore(program, batch.statement.ref, time) ? 'now()' : '');
   const isRandom = (name: string): boolean =>
     batch.rows.every(({ fields }) => isRandomId(program, fields.get(name) ?? declared.get(name) ?? ''));
-  return [...tieBreaks, ...laterKeys].every(isRandom) && sharesTime(program, batch, schemaName(time), declared.get(schemaName(time)));
+  return tieBreaks.every(isRandom) && sharesTime(program, batch, schemaName(time), declaration);
 }
 
 function isRandomId(program: Program, value: Operand): boolean {
@@ -80,7 +93,7 @@ function isRandomId(program: Program, value: Operand): boolean {
   return callees(program, { ...value, call }).some((callee) => callee.is === 'operation' && callee.operation.is === 'random');
 }
 
-function sharesTime(program: Program, { rows, spansStatements }: Batch, column: string, declaration = ''): boolean {
+function sharesTime(program: Program, { rows, spansStatements }: Batch, column: string, declaration: string): boolean {
   const times = rows.map(({ fields }) => fields.get(column));
   if (times.every((time) => time === undefined))
     return CLIENT_TIME.test(declaration) ? spansStatements !== true : STORE_TIME.test(declaration);
@@ -90,12 +103,13 @@ function sharesTime(program: Program, { rows, spansStatements }: Batch, column: 
   if (first === undefined || readings.length < rows.length) return false;
   if (readings.some(({ unit, call }) => unit !== first.unit || call.function !== first.call.function)) return false;
   // Readings fall in one millisecond unless the code waits between them.
-  const offsets = readings.flatMap(({ call: { span } }, index) => {
-    const { each = span } = rows[index] ?? {};
-    return contains(each, span) ? each : span;
-  });
+  const offsets = readings.flatMap(({ call: { span } }, at) => [rows[at]?.each].find((each) => each && contains(each, span)) ?? span);
   const between: Span = [Math.min(...offsets), Math.max(...offsets)];
-  return !first.unit.facts.values.some(({ kind, span: [, end] }) => kind === 'awaited' && contains(between, [end, end]));
+  const waits = first.unit.facts.values.filter(({ kind }) => kind === 'awaited').map(({ span }) => span);
+  walk(functionBody(first.unit, first.call.function), (node) => {
+    if (node.kind === 'loop' && node.form === 'for-await') waits.push(node.span);
+  });
+  return !waits.some(([, end]) => contains(between, [end, end]));
 }
 
 /** A clock reading with no offset and no alternative. */

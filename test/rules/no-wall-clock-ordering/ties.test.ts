@@ -19,6 +19,13 @@ const migrated = (time: string) => `create table messages (created_at timestampt
 const viaHelper = (body: string, list: string) => `async function store(list) { ${insert(body)} } await store(${list});`;
 const inSql = (time: string) =>
   `await pool.query("INSERT INTO messages (chat_id, role, created_at) VALUES ($1, 'user', now()), ($1, 'bot', ${time})", [chatId]);`;
+const entity = (options: string) => `import { CreateDateColumn, Entity, Repository } from 'typeorm';
+  @Entity() class Turn { @CreateDateColumn(${options}) createdAt: Date; }
+  export class History {
+    constructor(private turnRepository: Repository<Turn>) {}
+    async add(chatId, input) { await this.turnRepository.save([this.turnRepository.create(${row()}), ${row()}]); }
+    load(chatId) { return this.turnRepository.find({ where: { chatId }, order: { createdAt: 'DESC' } }); }
+  }`;
 
 async function findingsOf({
   write = pair(),
@@ -27,6 +34,7 @@ async function findingsOf({
   sql = '',
   driver = 'node-postgres',
   table = 'messages',
+  other = '',
 }) {
   const code = `import { drizzle } from 'drizzle-orm/${driver}'; import { and, desc, eq, ne } from 'drizzle-orm';
     import { pgTable, serial, timestamp, uuid } from 'drizzle-orm/pg-core'; import { v4, v7 } from 'uuid'; import { Pool } from 'pg';
@@ -38,6 +46,7 @@ async function findingsOf({
   const files = new Map([
     ['package.json', JSON.stringify({ dependencies: { 'drizzle-orm': '0.44.0' } })],
     ['src/chat.ts', code.replaceAll('messages', table)],
+    ['src/other.ts', other],
     ['migrations/1.sql', sql],
   ]);
   const { findings } = await runCase({ rule: 'no-wall-clock-ordering', files, marks: [] });
@@ -46,6 +55,41 @@ async function findingsOf({
 
 it.each([
   ['members of a chat', 'table', 'chatHistory', 'chatMembers'],
+  ["a user's chats", 'table', 'userChatHistory', 'usersToChats'],
+  ['the last of a list', 'write', ...[-2, -1].map((start) => mapped().replace('.map', `.slice(${start}).map`))],
+  [
+    'a time set later',
+    'write',
+    ...['seenAt', 'createdAt'].map(
+      (key) => `const rows = [${row()}, ${row()}]; rows.forEach((r, i) => { r.${key} = new Date(+now + i); }); ${insert('rows')}`,
+    ),
+  ],
+  [
+    'a streamed answer',
+    'write',
+    ...['for', 'for await'].map(
+      (loop) => `${loop} (const part of input.parts) input.send(part); ${pair('createdAt: now', 'createdAt: new Date()')}`,
+    ),
+  ],
+  ['a time with its chat', 'read', ...['text', 'chatId'].map((key) => query('', `{ at: messages.createdAt, ${key}: messages.${key} }`))],
+  ['a use of the time alone', 'read', ...['text', 'createdAt'].map((key) => `(await ${query()})[0]?.${key}`)],
+  [
+    'a sort in a caller',
+    'other',
+    ...['createdAt', 'seq'].map(
+      (key) => `import { load } from './chat'; export const show = async (id) => (await load(id)).sort((a, b) => a.${key} - b.${key});`,
+    ),
+  ],
+  ['an unread comparator', 'read', ...['map', 'sort'].map((name) => `(await ${query()}).${name}(unknown)`)],
+  [
+    'a sort of the wrapped rows',
+    'other',
+    ...['past', 'messages'].map(
+      (key) =>
+        `import { load } from './chat'; const rank = (all) => all.messages.sort(unknown); export const show = async (id, more) => rank({ ...more, ${key}: await load(id) });`,
+    ),
+  ],
+  ['sortBy', 'read', ...['map', 'sortBy'].map((name) => `_.${name}(await ${query()}, 'seq')`)],
   ['a history', 'table', 'turns', 'roleHistory'],
   ['no speaker', 'write', pair(), pair().replaceAll('role', 'kind')],
   ['a broadcast', 'write', mapped(), mapped('', 'm.chatId')],
@@ -93,6 +137,17 @@ it.each([
 it.each([
   ['a transaction of MySQL', { write: inTransaction(ONE + ONE) }, { driver: 'mysql2' }],
   ["the client's default in a transaction", { write: inTransaction(ONE + ONE) }, { time: '.$defaultFn(() => new Date())' }],
+  [
+    'a hidden prompt',
+    { read: query('', '', "and(eq(messages.chatId, id), ne(messages.role, 'system'))") },
+    { write: pair().replace('input.role', "'system'") },
+  ],
+  [
+    'a copy into several branches',
+    { write: mapped('branchId: input.branch', 'm.chatId'), read: query('', '', 'eq(messages.branchId, id)') },
+    { write: mapped('branchId: m.branch', 'm.chatId') },
+  ],
+  ["an entity's own default", { write: '', other: entity('') }, { other: entity("{ default: () => 'clock_timestamp()' }") }],
   ['an ordered id', { write: pair('id: v4()'), read: query('desc(messages.id)') }, { write: pair('id: v7()') }],
 ])('is quiet on %s', async (_, tied, change) => {
   expect(await findingsOf(tied)).toHaveLength(1);
