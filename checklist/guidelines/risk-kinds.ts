@@ -32,6 +32,15 @@ export const riskKinds = {
     consequence: 'After a lost reply, the user keeps both the payment and the refund.',
     fix: cures.refundOnDecline.fix,
   },
+  'failed-cancellation': {
+    title: 'Billing goes on after a failed cancellation',
+    family: 'payments',
+    impact: 'money',
+    severity: 'high',
+    rules: ['no-swallowed-remote-error/stillBilled'],
+    consequence: 'The customer keeps paying for an account or plan that is gone.',
+    fix: cures.confirmCancellation.fix,
+  },
   'early-ack': {
     title: 'Work is acknowledged although it can still fail',
     family: 'acknowledging',

@@ -50,6 +50,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-stale-event-write': 'stores the state of whichever webhook arrives last',
   'no-swallowed-remote-error': 'ignores errors from {peer}',
   'no-swallowed-remote-error/indistinguishable': 'turns errors from {peer} into a normal result',
+  'no-swallowed-remote-error/stillBilled': 'treats a subscription as ended when cancelling it fails',
   'no-timeout-inversion': 'allows {outer} for work that can take {inner}',
   'no-unbounded-fanout': 'calls {peer} for all elements of a list at once',
   'no-unbounded-read': 'reads from {peer} with no limit on the result',

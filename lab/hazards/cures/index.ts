@@ -12,6 +12,7 @@ import { paging } from './paging.ts';
 import { payments } from './payments.ts';
 import type { CureScenario } from './scenario.ts';
 import { storeForms } from './store-forms.ts';
+import { swallowedErrors } from './swallowed-errors.ts';
 import { tiedMessages } from './tied-messages.ts';
 import { writes } from './writes.ts';
 
@@ -25,6 +26,7 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   ...leases,
   ...checkedInserts,
   ...storeForms,
+  ...swallowedErrors,
   ...paging,
   cursor,
   marks,

@@ -46,6 +46,15 @@ export async function startProvider(): Promise<Provider> {
         return;
       }
       const refusal = refusals.shift();
+      if (request.url?.startsWith('/v1/subscriptions/') === true) {
+        // A second cancellation is refused. With 504, a gateway has lost the reply to one that took effect.
+        const cancels = request.method === 'DELETE';
+        response.statusCode = refusal ?? (cancels && accepted.has(request.url) ? 404 : 200);
+        if (cancels && [200, 504].includes(response.statusCode)) accepted.set(request.url, 'canceled');
+        const status = accepted.get(request.url) ?? 'active';
+        response.end(JSON.stringify(response.statusCode === 200 ? { status } : { error: { message: 'refused' } }));
+        return;
+      }
       const key = (request.url === '/ignores-keys' ? undefined : request.headers['idempotency-key']) ?? Symbol();
       if (refusal === undefined && request.method === 'POST' && !accepted.has(key)) {
         accepted.set(key, String((JSON.parse(body) as { value: unknown }).value));

@@ -43,6 +43,7 @@ const HARMS: Readonly<Record<string, Harm>> = {
   'require-idempotency-key/webhook': harm('work', 1, 'a resent webhook can repeat {call}'),
   'require-idempotency-key/unasked': { ...harm('repeat', 0.25, "the client's own retry can repeat {call}"), tolerableFor: 'mail' },
   'no-swallowed-remote-error/refunded': harm('value', 1, 'a lost reply can refund money that was paid'),
+  'no-swallowed-remote-error/stillBilled': harm('value', 1, 'a customer is still billed after a failed cancellation'),
   'no-early-ack': harm('work', 1, 'a message is lost when its work fails'),
   'no-cron-on-every-replica': harm('work', 1, 'every replica repeats {call}'),
   'no-lost-update': { ...harm('work', 0.75, '{call} can undo a concurrent update'), scope: 'write-back' },

@@ -2,6 +2,7 @@
 export * from './addresses.ts';
 export * from './call-effects.ts';
 export * from './callbacks.ts';
+export * from './cancellations.ts';
 export * from './client-options.ts';
 export * from './clock-conflicts.ts';
 export * from './clock-ids.ts';

@@ -1,9 +1,9 @@
-/** Calls that report a failure by resolving with `{ data: null, error }`. */
+/** Calls that report a failure by resolving with `{ data: null, error }`, or with an error status. */
 import { responses } from '../../../catalog/index.ts';
 import { Mentions } from '../../../link/dataflow/index.ts';
-import { argumentIds, callsWithin, conditionsKnownAt } from '../../../link/ir/index.ts';
+import { argumentIds, callsWithin, conditionsKnownAt, type FunctionId } from '../../../link/ir/index.ts';
 import { calleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
-import { followValue } from './follow.ts';
+import { followFailure, followValue } from './follow.ts';
 import { ERROR, promiseOf, type FailureFlow, type Known } from './model.ts';
 
 const DATA = 'data';
@@ -14,6 +14,24 @@ const ERROR_RESULT: Known = {
     [DATA, { is: 'constant', value: null }],
   ],
 };
+
+const UNAVAILABLE: Known = {
+  is: 'object',
+  fields: [
+    ['ok', { is: 'constant', value: false }],
+    ['status', { is: 'constant', value: 503 }],
+  ],
+};
+
+/** One flow for each way in which the last call of the path reports an outage. With `resolves`, that is `{ error }`. */
+export function followOutages(program: Program, path: readonly CallRef[], root: FunctionId, resolves: boolean): readonly FailureFlow[] {
+  if (resolves) return [followValue(program, path, promiseOf({ rejects: false, result: ERROR_RESULT }), root)];
+  const last = path.at(-1);
+  const callee = last && calleeOf(program, last);
+  const hasStatus = callee?.is === 'operation' && callee.operation.is === 'remote-call' && callee.operation.failureIn?.[0] === 'ok';
+  const failed = followFailure(program, path, root);
+  return hasStatus ? [failed, followValue(program, path, promiseOf({ rejects: false, result: UNAVAILABLE }), root)] : [failed];
+}
 
 /** What happens when the last call of the path resolves with an error. Undefined if it may reject instead. */
 export function followErrorResult(program: Program, path: readonly CallRef[]): FailureFlow | undefined {

@@ -17,12 +17,14 @@ import { returnedIds, returnsOf, type CallEvent, type FileUnit, type FunctionFac
 import { CLEANUP_STATEMENT, SCHEMA_STATEMENT } from '../../../link/sql/index.ts';
 import { argument, callees, commandClass, sqlText, type CallRef, type Program } from '../../../link/values/index.ts';
 import { reachOfCall, reachOfFunction, type ReachedCall } from '../../../models/calls/index.ts';
+import { cancellationAt } from './cancellation.ts';
 import type { Handler } from '../handler.ts';
 import { isCacheCall, isInHandlerFunction, shortCalleeName } from '../propagation/calls.ts';
 import { checkedCallsAfter, isInsideAnotherHandler } from './position.ts';
 import { isIgnoredByAllCallers } from './unused-results.ts';
 
 export function isCleanup(program: Program, handler: Handler): boolean {
+  if (handler.remoteCalls.some(({ ref }) => cancellationAt(program, ref) !== undefined)) return false;
   return (
     removesBeforeRecreating(program, handler) ||
     guardsOnlyCleanupCalls(program, handler) ||

@@ -47,7 +47,7 @@ describe('following the fix clears the finding', () => {
 it('names the call in the try block, not the one behind it', async () => {
   const [finding] = await found('no-swallowed-remote-error', 'try { prepare(ids); await send(ids); } catch {}');
   expect(finding?.message).toBe(
-    "Errors from `send` are caught and ignored. The work looks successful, so an outage goes unnoticed. Log the error's message and code, and those of its cause. The whole error may hold the request's credentials.",
+    "Errors from `send` are caught and ignored. The work looks successful, so an outage goes unnoticed. Accept only the error that you expect, and rethrow the others to a caller that handles them. Logging is enough only if nothing is written or deleted on the result. Log the error's message and code, and those of its cause. The whole error may hold the request's credentials.",
   );
 });
 

@@ -1,0 +1,39 @@
+// Cancelling a subscription, and forgetting it.
+import { heuristic } from './define.ts';
+
+/** Text without which a file is not searched for a cancellation. */
+export const CANCELLATION_TEXT = heuristic(/cancel|subscription|billing|stripe/i, ['endBilling'], ['deleteUser']);
+/** Text that tells a paid subscription from one to a feed. */
+export const BILLING_TEXT = heuristic(/billing|pay(?!load)|stripe|paddle|polar|lemon|invoice/i, ['paypal'], ['payload']);
+/** A function whose requests cancel a subscription. */
+export const CANCELS_SUBSCRIPTION = heuristic(/^cancel\w*subscription/i, ['cancelPaypalSubscription'], ['cancelOrder']);
+/** The text of such a request, unlike that of a notice which the function also sends. */
+export const CANCELLING_REQUEST = heuristic(
+  /\/cancel\b|subscriptions?\/|\bdelete\b|\(\s*(?:url|endpoint)\b/i,
+  ["post('/subscription/disable')", 'fetch(url)'],
+  ['post(slackUrl)'],
+);
+/** A callee that removes whoever has the subscription. */
+export const REMOVES_SUBSCRIBER = heuristic(
+  /(?:delete|remove)(?:user|account|org|organi[sz]ation|team|workspace)(?:ById|Account|Data)?$|(?:user|account)s?(?:repo|repository|service)?\.(?:delete|destroy)$/i,
+  ['auth.admin.deleteUser', 'this.users.delete'],
+  ['deleteUserAvatar'],
+);
+/** A status or plan that is not billed. */
+export const UNBILLED_STATE = heuristic(/^(?:cancell?ed|inactive|deleted|expired|free)$/i, ['CANCELED'], ['cancelling']);
+/** A column that marks its row as cancelled or deleted. */
+export const ENDED_COLUMN = heuristic(
+  /^(?:is_?)?(?:deleted|cancell?ed)(?:_?at)?$|^cancel_?at_?period_?end$/i,
+  ['deletedAt'],
+  ['cancelPending'],
+);
+/** Holds the id of a subscription. */
+export const SUBSCRIPTION_ID = heuristic(/subscription_?id$/i, ['stripeSubscriptionId'], ['userId']);
+/** A table of work for a job. */
+export const PENDING_WORK_TABLE = heuristic(/outbox|pending|(?:job|cancell?ation)s?$/i, ['pendingCancellation'], ['cancellationSurvey']);
+/** Says that the work is meant to go on after a failure. */
+export const GOING_ON_COMMENT = heuristic(
+  /\b(?:continu(?:e|ing)|proceed|anyway|regardless|(?:go|carry) on|even if|best[- ]effort|non[- ]?(?:fatal|blocking)|still (?:want|delete|update|mark))\b|(?:not|n't|never) (?:block|fail|stop|prevent|throw)/i,
+  ['continue with the deletion', "don't block the deletion"],
+  ['cancel the subscription', 'may already be cancelled'],
+);

@@ -1,0 +1,179 @@
+/** A subscription that is deleted or marked as ended, although the call that cancels it has failed. */
+import { factsOf } from '../../link/callgraph/index.ts';
+import { flowsFrom, Mentions } from '../../link/dataflow/index.ts';
+import { BILLING_TEXT, CANCELLATION_TEXT, CANCELLING_REQUEST, CANCELS_SUBSCRIPTION } from '../../link/heuristics/index.ts';
+import { DISPOSABLE_DATA, ENDED_COLUMN } from '../../link/heuristics/index.ts';
+import { GOING_ON_COMMENT, PENDING_WORK_TABLE, REMOVES_SUBSCRIBER, SUBSCRIPTION_ID, UNBILLED_STATE } from '../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, chainOf, conditionsKnownAt, CONTENTS, equalitiesOf, functionLiteral } from '../../link/ir/index.ts';
+import { isInCatchOrFinally, isSameSyntax, nearestFunctionName } from '../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import type { FailedCancellation } from '../../link/program-facts.ts';
+import { defineQuery, sitesAt } from '../../link/query/index.ts';
+import { calleeOf, callees, calleeText, namedCall, textOfFile, valueName } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { isLogTable, isQueued, sideEffectsAt, stakeOf, tableNameOf, type SideEffect } from '../../models/side-effects/index.ts';
+import { cancellationAt, followOutages, type FailureFlow } from '../errors/index.ts';
+import { isStoreWrite } from './reactions.ts';
+import { hostIdOf } from './served-code.ts';
+import { at, stepsOf, writes, type Step } from './steps.ts';
+
+/** The calls that lead to a cancellation, which is the last. */
+type Path = readonly CallRef[];
+
+const MAX_HOPS = 4;
+/** Enough for a comment above an `if` and a `try`. */
+const COMMENT_LINES = 6;
+
+/** Each is in the function that writes, so it needs only the file's imports, and none of its callers. */
+export function failedCancellationsIn(program: Program, unit: FileUnit): readonly FailedCancellation[] {
+  if (!hasText(program, unit, CANCELLATION_TEXT)) return [];
+  const sites = sitesAt(unit, unit.facts.calls, (call) => {
+    const isReportedInHelper = (path: Path): boolean => path.some((_, hop) => hop > 0 && sitesOf(program, path.slice(hop)).length > 0);
+    const paths = pathsFrom(program, { unit, call }, false, 0).filter((path) =>
+      path.some((ref) => hasText(program, ref.unit, BILLING_TEXT)),
+    );
+    return paths.flatMap((path) => (isReportedInHelper(path) ? [] : sitesOf(program, path))).slice(0, 1);
+  });
+  // One handler often guards both "cancel now" and "cancel at the period's end".
+  return sites.filter(
+    ({ handlerEnds: [end] }, index) => end === undefined || index === sites.findIndex((one) => one.handlerEnds[0] === end),
+  );
+}
+
+function hasText(program: Program, { path }: FileUnit, pattern: Pick<RegExp, 'test'>): boolean {
+  return pattern.test(textOfFile(program, path) ?? 'billing');
+}
+
+/** With `isRequest`, a caller has shown that the HTTP request of this helper cancels. */
+function pathsFrom(program: Program, ref: CallRef, isRequest: boolean, depth: number): readonly Path[] {
+  const { unit, call } = ref;
+  if (call.construct || isInCatchOrFinally(ref)) return [];
+  if (cancellationAt(program, ref) !== undefined) return [[ref]];
+  const isNamed = CANCELS_SUBSCRIPTION.test(nearestFunctionName(unit, call.function) ?? '');
+  const cancels = isRequest || (isNamed && CANCELLING_REQUEST.test(textOfFile(program, unit.path)?.slice(...call.span) ?? ''));
+  if (cancels && sideEffectsAt(program, ref).some(({ callee, operation }) => callee.library.category === 'http' && operation !== 'read'))
+    return [[ref]];
+  if (depth >= MAX_HOPS) return [];
+  const inner = callees(program, ref).flatMap((one) => (one.is === 'function' ? pathsIn(program, one.fn, cancels, depth + 1) : []));
+  return inner.map((path) => [ref, ...path]);
+}
+
+/** One path to each cancellation. It recurses only with a greater `depth`, so a cycle ends at the limit. */
+const pathsIn = defineQuery(
+  (program: Program, { unit, function: id }: FunctionValue, isRequest: boolean, depth: number): readonly Path[] => {
+    if (!isRequest && !hasText(program, unit, CANCELLATION_TEXT)) return [];
+    const paths = callsWithin(unit, id).flatMap((call) => pathsFrom(program, { unit, call }, isRequest, depth));
+    return [...new Map(paths.map((path) => [path.at(-1)?.call, path])).values()];
+  },
+  { key: (_program, fn) => factsOf(fn) ?? fn.unit, variant: (_program, _fn, isRequest, depth) => [isRequest, depth].join() },
+);
+
+function sitesOf(program: Program, path: Path): readonly FailedCancellation[] {
+  const [site] = path;
+  if (site === undefined) return [];
+  const { unit } = site;
+  const host = hostIdOf(unit, site.call.function);
+  const own = callsWithin(unit, host);
+  const { resolvesWithError = false } = cancellationAt(program, path.at(-1) ?? site) ?? {};
+  return followOutages(program, path, host, resolvesWithError).flatMap((flow) => {
+    const later = callsDespite(program, unit, own, flow).filter((call) => !excludeEachOther(unit, site.call, call));
+    const forgetting = later.filter((call) => forgets(program, { unit, call }, site));
+    const write = forgetting.find((call) => CANCELLATION_TEXT.test(calleeText(unit, call))) ?? forgetting.at(-1);
+    if (write === undefined || !flow.isAwaited || isTakenUp(program, flow) || leavesToJob(program, site, own)) return [];
+    const handlerEnds = flow.handlers.filter((one) => one.unit === unit).map(({ span, callbackSpan = span }) => callbackSpan[1]);
+    return { ...namedCall(site), handlerEnds, write: at({ unit, call: write }), isMeant: isMeant(program, flow, site) };
+  });
+}
+
+/** The function's calls that run after the failure without depending on it, also in a callback such as a transaction's. */
+function callsDespite(program: Program, unit: FileUnit, own: readonly CallEvent[], { steps }: FailureFlow): readonly CallEvent[] {
+  const certain = new Set(steps.filter(({ isCertain }) => isCertain).map(({ node }) => node));
+  const reactions = new Set(steps.filter(({ isReaction }) => isReaction).map(({ node }) => node));
+  const inCallbacks = (call: CallEvent): readonly CallEvent[] =>
+    argumentIds(call).flatMap((id) => functionLiteral(unit, id)?.body.filter((node) => node.kind === 'call') ?? []);
+  return own
+    .filter((call) => certain.has(call) && !chainOf(program, unit, call).some((link) => reactions.has(link)))
+    .flatMap((call) => [call, ...inCallbacks(call).filter((inner) => conditionsKnownAt(unit, inner).length === 0)]);
+}
+
+/** One runs under `type === A` and the other under `type === B`, or one under a test and the other under its opposite. */
+function excludeEachOther(unit: FileUnit, first: CallEvent, second: CallEvent): boolean {
+  const contradict = (a: Atom, b: Atom): boolean => {
+    if (isSameSyntax(unit, a.value, b.value)) return a.truth !== b.truth;
+    const pairs = equalitiesOf(unit.facts, a.value, a.truth).flatMap((x) =>
+      equalitiesOf(unit.facts, b.value, b.truth).map((y) => ({ x, y })),
+    );
+    return pairs.length > 0 && pairs.every(({ x, y }) => isSameSyntax(unit, x.subject, y.subject) && !isSameSyntax(unit, x.label, y.label));
+  };
+  return conditionsKnownAt(unit, first).some((a) => conditionsKnownAt(unit, second).some((b) => contradict(a, b)));
+}
+
+function writesOf(program: Program, { unit, call }: CallRef): readonly Step[] {
+  return stepsOf(program, unit, new Set([call])).filter((step) => writes(step.effect) && stakeOf(program, step).kind !== 'incidental');
+}
+
+function forgets(program: Program, ref: CallRef, site: CallRef): boolean {
+  const { unit, call } = ref;
+  if (call.used !== 'dropped' && REMOVES_SUBSCRIBER.test(calleeText(unit, call))) return true;
+  if (argumentIds(call).some((id) => functionLiteral(unit, id) !== undefined)) return false;
+  const stored = writesOf(program, ref).filter((step) => isStoreWrite(step) && step.effect.callee.library.category !== 'cache');
+  return stored.length > 0 && stored.every(({ effect }) => endsRecord(effect, site));
+}
+
+function endsRecord(effect: SideEffect, { unit, call }: CallRef): boolean {
+  if (effect.operation === 'insert') return false;
+  if (effect.operation === 'delete') return !DISPOSABLE_DATA.test(tableNameOf(effect) ?? '');
+  const storedId = argumentIds(call).find((id) => unit.value(id)?.kind === 'member' && SUBSCRIPTION_ID.test(valueName(unit, id)));
+  const isBeside = effect.ref.unit === unit && effect.ref.call.function === call.function;
+  return effect.assignments.some(({ column, constant, values: [value] }) => {
+    const isAnotherId = storedId !== undefined && isBeside && value !== undefined && !isSameSyntax(unit, value.id, storedId);
+    if (SUBSCRIPTION_ID.test(column)) return constant === null || isAnotherId;
+    return ENDED_COLUMN.test(column)
+      ? constant !== false && constant !== null
+      : typeof constant === 'string' && UNBILLED_STATE.test(constant);
+  });
+}
+
+/** The failure is stored, queued or given to unread code; or the provider is asked again, or deletes the whole customer. */
+function isTakenUp(program: Program, { steps, undecided }: FailureFlow): boolean {
+  return steps.some(({ unit, node: call, isReaction }) => {
+    if (call.kind !== 'call') return false;
+    const ref = { unit, call };
+    const isUnread = call.used === 'awaited' && call.arguments.length > 0 && !['function', 'operation'].includes(calleeOf(program, ref).is);
+    if (isReaction && (isUnread || writesOf(program, ref).length > 0)) return true;
+    if (
+      pathsFrom(program, ref, false, 0)
+        .flat()
+        .some((one) => cancellationAt(program, one)?.endsAll)
+    )
+      return true;
+    const result = new Mentions(unit, [call.result]);
+    const isTested = undecided.some(
+      (test) => test.unit === unit && result.in(test.region.kind === 'branch' ? test.region.test : test.region.subject),
+    );
+    const asksProvider = (step: Step): boolean => step.effect.operation === 'read' && !isStoreWrite(step);
+    return isTested && stepsOf(program, unit, new Set([call])).some(asksProvider);
+  });
+}
+
+/** Whatever the outcome, the function inserts pending work, or inserts or queues the subscription's id. */
+function leavesToJob(program: Program, site: CallRef, own: readonly CallEvent[]): boolean {
+  const { unit, call } = site;
+  const ids = argumentIds(call).filter((id) => cancellationAt(program, site) !== undefined || SUBSCRIPTION_ID.test(valueName(unit, id)));
+  const holdsId = (given: ValueId): boolean =>
+    flowsFrom(unit, given, { edges: CONTENTS, matches: (_, id) => isSameSyntax(unit, id, ids[0]) }).found;
+  return stepsOf(program, unit, new Set(own.filter((one) => one !== call))).some((step) => {
+    const table = tableNameOf(step.effect) ?? '';
+    const inserts = step.effect.operation === 'insert' || (step.effect.callee.name === 'upsert' && !endsRecord(step.effect, site));
+    const isKept = isQueued(step) || (isStoreWrite(step) && inserts && !isLogTable(table));
+    return isKept && (PENDING_WORK_TABLE.test(table) || argumentIds(step.site.call).some(holdsId));
+  });
+}
+
+/** A comment in a handler, or near the call, says that going on is meant. */
+function isMeant(program: Program, { handlers }: FailureFlow, site: CallRef): boolean {
+  const above = textOfFile(program, site.unit.path)?.slice(0, site.call.span[0]).split('\n').slice(-COMMENT_LINES) ?? [];
+  const within = handlers.map(({ unit, span }) => textOfFile(program, unit.path)?.slice(...span) ?? '');
+  const comments = [...above, ...within].join('\n').match(/(?<!:)\/\/.*|\/\*[\s\S]*?\*\//g) ?? [];
+  return comments.some((comment) => GOING_ON_COMMENT.test(comment));
+}
