@@ -42,7 +42,7 @@ it('its demo has one finding of each rule in the example, and a record that is c
   const { findings } = await checkJson(DEMO);
   expect(findings.map(({ rule }) => rule).sort()).toEqual([...Object.values(CLAIMS), 'no-early-ack'].sort());
   const { stdout, stderr } = await fallacies(DEMO, 'check');
-  expect(stdout).toMatch(/A redelivered Stripe event.+\n.+UPDATE gift_cards.+\n +│ +← ledger\.query is repeated\n/);
+  expect(stdout).toMatch(/A redelivered Stripe event.+\n.+UPDATE gift_cards.+\n +│ +\(ledger\.query is repeated\)\n/);
   expect(stderr + (await fallacies(DEMO, 'review', '--date', DEMO_DATE)).stderr).toBe('');
 });
 

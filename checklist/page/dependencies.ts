@@ -134,9 +134,8 @@ function timeoutText(site: DeadlineSite): readonly string[] {
   if (deadline.kind === 'unknown' && deadline.open === 'url') return [UNLESS_URL];
   if (deadline.kind === 'unknown' && deadline.elsewhere === true) return ['timeout left to its callers'];
   if (deadline.kind === 'set' && (deadline.ms ?? deadline.perCallMs) === undefined) return ['timeout set, value unknown'];
-  // A single upload is a stream too, and may need a timeout.
-  if (deadline.kind === 'not-applicable' && deadline.why === 'stream') return ['timeout not checked: a stream'];
-  const lead = deadline.kind === 'unknown' ? 'timeout ' : deadline.kind === 'not-applicable' ? 'timeout not needed: ' : '';
+  if (deadline.kind === 'not-applicable' && deadline.why === 'same-machine') return ['no timeout (same machine)'];
+  const lead = deadline.kind === 'unknown' ? 'timeout ' : deadline.kind === 'not-applicable' ? 'timeout not checked: ' : '';
   return timeoutsOf([site]).map(({ text }) => lead + text);
 }
 

@@ -17,6 +17,8 @@ export interface Discovery {
   readonly unreadPackages: readonly string[];
   /** Directories that cannot be listed, and files that were asked for by name and have an unsupported type. */
   readonly warnings: readonly FileWarning[];
+  /** What a user may expect to be read, and is not. Unlike a warning, a note fails no run. */
+  readonly notes: readonly string[];
 }
 
 export interface SkippedFile {
@@ -35,6 +37,7 @@ export interface DiscoveryRequest {
 
 const SOURCE = /\.[cm]?[jt]sx?$/;
 const COMPONENT = /\.(?:vue|svelte|astro)$/;
+const ANSWERS = /^design-review\.ya?ml$/i;
 const EXTENSION = /\.[^/]+$/;
 const UNREADABLE_INDEX: FileWarning = {
   path: '.git/index',
@@ -74,7 +77,23 @@ export function discoverFiles(host: DiskHost, request: DiscoveryRequest = {}): D
   const { chosen, unmatched } = choose(host, [...files, ...unsaved, ...skipped.map(({ path }) => path), ...tree.unreadable], wanted);
   const isOffered = (file: string): boolean => host.project?.texts.has(resolve(host.root, file)) !== false || unsaved.includes(file);
   const installed = choose(host, tree.installed, wanted).chosen;
+  const miscased = tree.files.filter(
+    (file) => !SOURCE.test(file) && SOURCE.test(file.toLowerCase()) && !ignored(file) && !namedOthers.includes(file),
+  );
+  const notes = [
+    ...[...choose(host, miscased, wanted).chosen].map((file) => `${file} is not checked: its extension must be in lower case`),
+    ...tree.files
+      .filter((file) => ANSWERS.test(file) && file !== file.toLowerCase())
+      .map((file) => `${file} is not read where file names are case-sensitive; rename it to ${file.toLowerCase()}`),
+    ...linksOutOfSelection(
+      host,
+      tree.links.filter((link) => !ignored(link)),
+      files.filter((file) => !chosen.has(file)),
+      wanted,
+    ),
+  ];
   return {
+    notes,
     files,
     components,
     selected: [...new Set([...files, ...unsaved])].filter((file) => chosen.has(file) && isOffered(file)),
@@ -89,11 +108,28 @@ export function discoverFiles(host: DiskHost, request: DiscoveryRequest = {}): D
   };
 }
 
-/** Every path that git does not ignore: files, links that are not followed, directories that cannot be listed, and dependencies. */
+/** Files go by their real path, so a named folder does not select what its links lead to. */
+function linksOutOfSelection(
+  host: DiskHost,
+  links: readonly string[],
+  unselected: readonly string[],
+  wanted: readonly string[],
+): readonly string[] {
+  const exclusions = wanted.filter((want) => want.startsWith('!'));
+  return [...choose(host, links, wanted).chosen].flatMap((link) => {
+    const missed = choose(host, unselected, [link, ...exclusions]).chosen;
+    if (missed.size === 0) return [];
+    const target = host.directory(link)?.path ?? host.realPath(link);
+    return `${link} links to ${target}, which is outside the named paths; name the link too to check it`;
+  });
+}
+
+/** Every path that git does not ignore: files, links inside the repository, other links, directories that cannot be listed, and dependencies. */
 function listTree(
   host: DiskHost,
-): Record<'files' | 'unfollowed' | 'unreadable' | 'installed', readonly string[]> & { readonly isIndexUnreadable: boolean } {
+): Record<'files' | 'links' | 'unfollowed' | 'unreadable' | 'installed', readonly string[]> & { readonly isIndexUnreadable: boolean } {
   const files: string[] = [];
+  const links: string[] = [];
   const unfollowed: string[] = [];
   const unreadable: string[] = [];
   const installed: string[] = [];
@@ -108,12 +144,14 @@ function listTree(
     isIndexUnreadable ||= directory.tracked === undefined;
     const prefix = current === '' ? '' : `${current}/`;
     for (const name of directory.files) files.push(prefix + name);
+    for (const name of directory.links.keys()) links.push(prefix + name);
     for (const name of directory.unfollowed) unfollowed.push(prefix + name);
     for (const name of directory.installed) installed.push(prefix + name);
     for (const name of directory.directories) pending.push(prefix + name);
   }
   return {
     files: files.sort(),
+    links: links.sort(),
     unfollowed: unfollowed.sort(),
     unreadable: unreadable.sort(),
     installed: installed.sort(),

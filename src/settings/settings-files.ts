@@ -24,16 +24,18 @@ export const SETTINGS_FILES = [
 ] as const;
 export const DATA_FILE = /\.(?:jsonc?|ya?ml)$/;
 export const ONLY_DATA = 'settings are JSON or YAML, and are never executed';
-const UNSUPPORTED = /^(?:fallacies\.config\.(?:[cm]?[jt]s|json5|toml)|\.fallaciesrc(?:\.(?:[cm]?[jt]s|json[5c]?|ya?ml|toml))?)$/;
+const UNSUPPORTED = /^(?:fallacies\.config\.(?:[cm]?[jt]s|json5|toml)|\.fallaciesrc(?:\.(?:[cm]?[jt]s|json[5c]?|ya?ml|toml))?)$/i;
 
 /** The settings file of a directory, and what to say about other files there that look like one. */
 export function settingsIn(host: SettingsHost, directory: string): DirectorySettings {
   const prefix = directory === '' ? '' : `${directory}/`;
   const [file, ...others] = SETTINGS_FILES.flatMap((name) => readIfPresent(host, prefix + name) ?? []);
   const advice = file === undefined ? 'use fallacies.config.json' : `${file.path} applies`;
-  const notes = (host.directory(directory)?.names ?? [])
+  const names = host.directory(directory)?.names ?? [];
+  const notes = names
     .filter((name) => UNSUPPORTED.test(name))
     .map((name) => `${prefix}${name} is not read: ${name.startsWith('.') ? 'that name is not supported' : ONLY_DATA}; ${advice}`);
+  for (const name of names.filter(isInWrongCase)) notes.push(`${prefix}${name} is not read: its name must be in lower case; ${advice}`);
   const problems: SettingsProblem[] = [];
   for (const { path } of others) {
     const message = `'${file?.path ?? ''}' also exists: a directory can have only one settings file`;
@@ -42,6 +44,11 @@ export function settingsIn(host: SettingsHost, directory: string): DirectorySett
     else problems.push({ path, line: 1, message });
   }
   return { file, problems, notes };
+}
+
+function isInWrongCase(name: string): boolean {
+  const lower = name.toLowerCase();
+  return name !== lower && lower !== 'package.json' && SETTINGS_FILES.some((known) => known === lower);
 }
 
 /** Reads a file that `extends` or `--config` names. A string says why it holds no settings. */

@@ -23,6 +23,8 @@ describe('the command line', () => {
 
   it.each([
     [['chek'], "unknown command 'chek'", 'Did you mean check?'],
+    [['lint', '.'], "unknown command 'lint'", 'Did you mean check?'],
+    [['report'], "unknown command 'report'", 'Did you mean review?'],
     [['check', '--formt', 'json'], "unknown option '--formt'", 'Did you mean --format?'],
     [['check', '--context', 'servr'], "no context 'servr'", "did you mean 'server'?"],
     [['check', '--rule', 'require-timeot'], "no rule 'require-timeot'", "did you mean 'require-timeout'?"],

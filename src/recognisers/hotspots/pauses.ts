@@ -1,8 +1,10 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
+import { fileSystemModules } from '../../catalog/index.ts';
 import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/index.ts';
 import {
   callsInBlock,
   callsWithin,
+  contains,
   enclosing,
   exitsOf,
   functionName,
@@ -12,7 +14,8 @@ import {
 } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, LoopRegion } from '../../link/ir/index.ts';
 import type { HotspotSite, PausePolicy } from '../../link/program-facts.ts';
-import { calleeText, type Program } from '../../link/values/index.ts';
+import { callees, calleeText, type Program } from '../../link/values/index.ts';
+import { reachOfCall } from '../../models/calls/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
 import { isLog } from '../errors/index.ts';
@@ -32,7 +35,8 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
     const subject = call.construct ? 'A timer' : calleeText(unit, call);
     const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
-    const negligible = !isTimer && loop === undefined && onlyDelaysError(program, unit, call);
+    const negligible =
+      (!isTimer && loop === undefined && onlyDelaysError(program, unit, call)) || repeatsOnlyFileCalls(program, unit, call, loop);
     return [{ ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }];
   });
   // One hotspot stands for all the pauses of a function.
@@ -44,6 +48,15 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
       policy: siblings.map(({ policy }) => policy).reduce(commonPolicy),
     };
   });
+}
+
+/** A retry of `fs.rename` loads no service. Without a loop, the whole function is taken to run again. */
+function repeatsOnlyFileCalls(program: Program, unit: FileUnit, pause: CallEvent, loop: LoopRegion | undefined): boolean {
+  const repeated = callsWithin(unit, pause.function).filter(({ span }) => loop === undefined || contains(loop.span, span));
+  const isFileCall = (call: CallEvent): boolean =>
+    callees(program, { unit, call }).some((callee) => callee.is === 'external' && fileSystemModules.has(callee.package));
+  const isLocal = (call: CallEvent): boolean => reachOfCall(program, { unit, call }).locality === 'local';
+  return repeated.some((call) => isFileCall(call) && !isInCatch(unit, call)) && repeated.every(isLocal);
 }
 
 /** `catch (error) { await sleep(800); throw error; }` slows down a guesser. In a consumer, it delays the next delivery. */

@@ -51,7 +51,14 @@ export function codeFrame(text: string, reported: Location, labels: readonly Lab
       previous?.line === line && (previous.column === column || previous.lead + previous.marked + previous.rest === lead + marked + rest);
     const labelled = (start: string, label: string): string =>
       wrap(`${start} ${palette.dim(visible(label))}`, width, `${gutter(' ', '')}  `);
-    if (isDense) return isReported ? code : labelled(isRepeated ? gutter(' ', '') : `${code} `, `← ${message}`);
+    if (isDense) {
+      if (isReported) return code;
+      // An arrow needs code to its left.
+      const beside = labelled(`${code} `, `← ${message}`);
+      const below = labelled(gutter(' ', ''), `(${message})`);
+      if (isRepeated) return below;
+      return beside.includes('\n') ? [code, below] : beside;
+    }
     const length = Math.max(1, lengthOf(marked));
     const indent = gutter(' ', '') + ' '.repeat(lengthOf(lead));
     return [

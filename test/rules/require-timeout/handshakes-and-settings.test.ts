@@ -77,6 +77,7 @@ describe('the default of a setting', () => {
         function overlay(target, source) { for (const key in source) target[key] = source[key]; }
         express().put('/', async ({ body }) => { ${change}; await ask(); await stock(); }).listen(3000);`,
     });
-    expect(findings.map(({ location }) => location.start.line).sort()).toEqual(isChanged ? [2, 3, 4, 6] : []);
+    const remote = findings.filter(({ severity }) => severity !== 'low');
+    expect(remote.map(({ location }) => location.start.line).sort()).toEqual(isChanged ? [2, 3, 4, 6] : []);
   });
 });

@@ -185,7 +185,8 @@ const modulesUsedWhole = defineQuery(
 type Registrations = ReadonlyMap<FunctionFacts | undefined, readonly Registration[]>;
 
 const registrationsIn = defineQuery((program: Program, unit: FileUnit): Registrations => registrationsOf(program, [unit]));
-const registrationsInScope = defineQuery(
+/** The routes, consumers and schedules that each function handles. */
+export const registrationsInScope = defineQuery(
   (program: Program, unit: FileUnit): Registrations => registrationsOf(program, unitsInScope(program, unit)),
   { key: programOrFile },
 );

@@ -10,7 +10,7 @@ import { isTimeoutAddedToOptions, setIndirectly } from '../options/indirect-opti
 import { targetsLoopback } from './local-targets.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { isReportedAtCallers } from './reported-at-callers.ts';
-import { mayLackCallback } from './unawaited-calls.ts';
+import { holdsUpEntry, mayLackCallback } from './unawaited-calls.ts';
 import { isUnreachedByCallers, unreachedByCallers } from './unreached-calls.ts';
 import { isUnderWatchdog } from './watchdogs.ts';
 
@@ -18,7 +18,7 @@ import { isUnderWatchdog } from './watchdogs.ts';
 export function callExemption(program: Program, ref: CallRef, callee: RemoteCallee, facts: DeadlineFacts): Deadline | undefined {
   const isHttp = callee.library.category === 'http';
   if (isHttp && isProxiedRequest(ref.unit, ref.call)) return { kind: 'not-applicable', why: 'passed-through' };
-  if (targetsLoopback(program, ref, callee)) return { kind: 'not-applicable', why: 'same-machine' };
+  if (targetsLoopback(program, ref, callee) && !holdsUpEntry(program, ref)) return { kind: 'not-applicable', why: 'same-machine' };
   const { url = 0 } = callee.operation;
   if (isHttp && callsOwnServer(program, ref, url) && !hostIsSetting(program, ref, url))
     return { kind: 'unknown', reason: 'it calls a server in the same program' };

@@ -1,6 +1,7 @@
 /** Recognises requests that no code waits for. If such a request hangs, it holds a socket but blocks no caller. */
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
-import { callbackEdgeOf, callersOf, everyCaller, functionOf } from '../../../link/callgraph/index.ts';
+import { callbackEdgeOf, callersOf, everyCaller, factsOf, functionOf } from '../../../link/callgraph/index.ts';
+import { search } from '../../../link/dataflow/index.ts';
 import { COMPLETION_CALLBACK } from '../../../link/heuristics/index.ts';
 import { callsOnReceiver, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
@@ -9,6 +10,7 @@ import { isOutcomeConsumed, isWaitedFor } from '../../../models/calls/index.ts';
 import { purposeOf } from '../../../models/side-effects/index.ts';
 import { endsInCallback } from '../../../models/summaries/index.ts';
 import { isLog } from '../../errors/index.ts';
+import { registrationsInScope } from '../error-paths/function-uses.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import { callsInCallback } from '../model/syntax.ts';
 
@@ -39,6 +41,20 @@ function isNeverAwaited(program: Program, ref: CallRef): boolean {
     maxDepth: limits.summaries.unawaitedDepth,
   });
   return answer === 'yes';
+}
+
+/** Whether the handler of a route, a message or a schedule waits for the call. */
+export function holdsUpEntry(program: Program, ref: CallRef): boolean {
+  const waits = (one: CallRef): boolean => !isDetached(program, one) && !TIMERS.has(one.unit.callName(one.call));
+  return search([ref].filter(waits).map(functionOf), {
+    key: factsOf,
+    matches: (fn) => registrationsInScope(program, ref.unit).has(factsOf(fn)),
+    next: (fn) =>
+      [...callersOf(program, fn), callbackEdgeOf(fn)]
+        .filter((edge) => edge !== undefined)
+        .filter(waits)
+        .map(functionOf),
+  }).found;
 }
 
 /** Whether the call runs in the background with nothing waiting for it. A top-level call such as `main()` does not count. */

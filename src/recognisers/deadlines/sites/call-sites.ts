@@ -8,7 +8,7 @@ import type { ResendLookup } from '../advice/resent-writes.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
 import { callExemption } from '../exemptions/calls.ts';
-import { readsBundledFile } from '../exemptions/local-targets.ts';
+import { readsBundledFile, targetsLoopback } from '../exemptions/local-targets.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
 import { isUnawaitedRequest, isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { givenUnlistedOption, hasUnlistedOption } from '../exemptions/unlisted-options.ts';
@@ -61,5 +61,8 @@ function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, fact
   if (deadline.kind === 'none' && hasUnlistedOption(program, ref, facts)) return givenUnlistedOption;
   // Exemptions apply to an omitted or unsupported timeout, not to one that is disabled or ineffective.
   const isOmitted = deadline.kind === 'none' && (deadline.cause === 'nothing-set' || deadline.fault !== undefined);
-  return isOmitted ? (callExemption(program, ref, callee, facts) ?? deadline) : deadline;
+  if (!isOmitted) return deadline;
+  return (
+    callExemption(program, ref, callee, facts) ?? { ...deadline, ...(targetsLoopback(program, ref, callee) && { isSameMachine: true }) }
+  );
 }
