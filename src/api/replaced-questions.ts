@@ -23,6 +23,9 @@ export const REPLACED_QUESTIONS: readonly ReplacedQuestion[] = [
   },
   { kind: { rule: 'require-idempotency-key', source: 'retried-write', items: ['3.4'] }, same: [...OF_DELIVERY, ...OF_RETRY] },
   { kind: { rule: 'require-idempotency-key', source: 'keyless-payment', items: ['3.4'] }, same: [...OF_DELIVERY, ...OF_RETRY] },
+  // It was asked about a request that was not known to write, or to pay.
+  { kind: { rule: 'require-idempotency-key', source: 'retried-post', items: ['3.4'] }, same: OF_RETRY },
+  { kind: { rule: 'require-fencing', source: 'expiring-lock', items: ['7.2'] }, same: ['unfenced', 'unfencedRead'] },
   {
     kind: { rule: 'require-fencing', source: 'status-claim', items: ['7.2'] },
     same: ['lateFinish', 'unfenced', 'unfencedRead', 'otherConnection', 'nothingHanded', 'twoSteps', 'overwritesHolder', 'kv'],

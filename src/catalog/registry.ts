@@ -432,6 +432,7 @@ import uuid_ from './libraries/uuid.ts';
 import uuidv7_ from './libraries/uuidv7.ts';
 import vercelBlob_ from './libraries/vercel-blob.ts';
 import vercelPostgres_ from './libraries/vercel-postgres.ts';
+import vercelQueue_ from './libraries/vercel-queue.ts';
 import viem_ from './libraries/viem.ts';
 import vonage_ from './libraries/vonage.ts';
 import weaviateClient_ from './libraries/weaviate-client.ts';
@@ -880,6 +881,7 @@ export const libraries: readonly LibraryFacts[] = [
   uuidv7_,
   vercelBlob_,
   vercelPostgres_,
+  vercelQueue_,
   viem_,
   vonage_,
   weaviateClient_,

@@ -54,6 +54,7 @@ export const messaging: readonly Product[] = [
   { name: 'Agenda', ...queue, packages: ['agenda', '@hokify/agenda'], runsOn: 'MongoDB' },
   { name: 'Inngest', ...queue, packages: ['inngest'] },
   { name: 'QStash', ...queue, packages: ['@upstash/qstash'] },
+  { name: 'Vercel Queues', ...queue, packages: ['@vercel/queue'] },
   { name: 'Trigger.dev', ...queue, packages: ['@trigger.dev/sdk'], creates: ['trigger', 'batchTrigger'] },
   { name: 'Google Cloud Tasks', ...queue, packages: ['@google-cloud/tasks'] },
   { name: 'Azure Queue Storage', ...queue, packages: ['@azure/storage-queue'] },

@@ -10,6 +10,8 @@ export interface PaymentKey {
   readonly place: 'options' | 'headers' | 'body';
   /** Every such request moves money, also where its path does not say so. */
   readonly pays?: true;
+  /** The key is an invoice, which the payee issues anew on each request. */
+  readonly isInvoice?: true;
   /** For how long a key is certainly kept. Absent if the docs do not say. */
   readonly keptFor?: string;
   /** What a repeat returns. Absent if the docs do not say. */
@@ -27,6 +29,17 @@ const stripe = {
 
 /** The first that matches applies. */
 export const paymentKeys: readonly PaymentKey[] = [
+  {
+    provider: 'LND',
+    request: /^lightning (.*\.)?pay(ViaPaymentRequest)?$/,
+    fields: ['request'],
+    place: 'options',
+    pays: true,
+    isInvoice: true,
+    onRepeat: 'the error "invoice is already paid"',
+    caution: 'The key is the invoice: store it before paying, and fetch another only once its payment is known to have failed.',
+    source: 'https://github.com/lightningnetwork/lnd/tree/master/channeldb',
+  },
   {
     provider: 'Stripe',
     request: /^stripe .*meterEvents\.create$|api\.stripe\.com\/.*meter_events/,

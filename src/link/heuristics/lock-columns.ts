@@ -40,7 +40,7 @@ export const FAILED_ATTEMPTS_COLUMN = heuristic(/attempt|fail|wrong/i, ['failedA
 export const LOCK_BOOKKEEPING_COLUMN = heuristic(/lock|lease|claim|^updatedat$/, ['lockedat', 'updatedat'], ['status']);
 export const MODEL_SUFFIX = heuristic(/(Model|Repository|Repo|Collection|Table|Entity)$/, ['lockRepository'], ['lockService']);
 export const TABLE_SUFFIX = heuristic(/_?table_?(name)?$/i, ['LOCK_TABLE_NAME'], ['tableLock']);
-export const LOCK_TABLE = heuristic(/(^|[_-])(locks?|locking|mutex(es)?|leases?)$/i, ['locks', 'job_locks'], ['blocks']);
+export const LOCK_TABLE = heuristic(/(^|[._-])(locks?|locking|mutex(es)?|leases?)$/i, ['locks', 'main.locks', 'job_locks'], ['blocks']);
 export const CAMEL_CASE_LOCK_TABLE = heuristic(/[a-z](Locks?|Mutex(es)?|Leases?)$/, ['distributedLock'], ['jobLockHistory']);
 export const ROW_LOCK_OWNER = heuristic(
   /owner|holder|token$|by$|^(worker\w*|lockid|instance\w*|nodeid|hostname|lockvalue|value)$/,

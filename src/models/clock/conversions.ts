@@ -24,13 +24,22 @@ export function conversionOf(unit: FileUnit, call: CallEvent): Conversion | unde
   const receiver = object === undefined ? [] : [object];
   const firstArgument = argumentIds(call).slice(0, 1);
   if (receiver.length > 0 && TIME_CONVERSION_METHOD.test(name)) return { inputs: receiver, shifts: false };
-  if (TIME_CONVERSION_FUNCTION.test(name) || TIME_CONVERTER.test(name)) return { inputs: firstArgument, shifts: false };
+  if (TIME_CONVERSION_FUNCTION.test(name) || TIME_CONVERTER.test(name) || isOnInstant(unit, call, 'from'))
+    return { inputs: firstArgument, shifts: false };
   // `max` is left out on purpose: `Math.max(now, previous + 1)` is a hybrid logical clock, which is safe.
   if (name === 'min') return { inputs: argumentIds(call), shifts: false };
   if (!TIME_SHIFTER.test(name)) return undefined;
   // The time is the receiver in `time.add(amount)`, but the argument in `dates.addHours(time, 2)`.
   return { inputs: TIME_SHIFT_METHOD.test(name) ? [...receiver, ...firstArgument] : [...firstArgument, ...receiver], shifts: true };
 }
+
+/** `Temporal.Instant.compare(a, b)`. The verb 'from' also matches `fromEpochMilliseconds`. */
+export function isOnInstant(unit: FileUnit, call: CallEvent, verb: 'from' | 'compare'): boolean {
+  return unit.callName(call).startsWith(verb) && unit.identifier(unit.receiverId(call)) === 'Instant';
+}
+
+/** Temporal's counterparts of `getTime()`. */
+export const isEpochField = (name: unknown): boolean => name === 'epochMilliseconds' || name === 'epochNanoseconds';
 
 /** Whether a method or function of this name gives the same time in another form. A formatter may drop a part of it. */
 export function keepsTime(name: string): boolean {
@@ -49,6 +58,7 @@ export function timeInputsOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
   if (call !== undefined) return conversionOf(unit, call)?.inputs ?? [];
   const value = unit.value(id);
   if (value === undefined) return [];
+  if (value.kind === 'member' && isEpochField(value.property)) return [value.object];
   return value.kind === 'binary' ? [value.left] : operands(unit.facts, value, ['choice', 'merge', 'default', 'fallback']);
 }
 

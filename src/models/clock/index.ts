@@ -1,5 +1,14 @@
 /** Whether a value is a clock reading, and what a time is computed from. */
-export { baseTimesOf, conversionOf, convertedValue, derivationOf, keepsTime, timeInputsOf } from './conversions.ts';
+export {
+  baseTimesOf,
+  conversionOf,
+  convertedValue,
+  derivationOf,
+  isEpochField,
+  isOnInstant,
+  keepsTime,
+  timeInputsOf,
+} from './conversions.ts';
 export { entropyOf, maxEntropy, type Entropy } from './entropy.ts';
 export { callsGenerator } from './generators.ts';
 export {

@@ -33,6 +33,7 @@ export function valueMovedBy(program: Program, access: Access): MovedValue | und
 /** `stripe.refunds.create(…)`, or a POST to `/payouts`. */
 export function isPayment(program: Program, { ref, callee, operation }: Access): boolean {
   const { category } = callee.library;
+  if (category === 'rpc' && paymentKeyOf(program, ref, callee)?.pays === true) return true;
   if (
     category === 'http' &&
     operation === 'send' &&

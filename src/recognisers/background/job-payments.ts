@@ -17,7 +17,7 @@ import {
   type ReachedEffects,
 } from '../../models/side-effects/index.ts';
 import { isTask, redeliveredIn, workersIn } from '../messaging/index.ts';
-import { retriesOf, wrapperRetriesIn } from '../retries/index.ts';
+import { retriesOf, secondTriesIn, wrapperRetriesIn } from '../retries/index.ts';
 import { queueRetries } from '../webhooks/index.ts';
 import { callsOfFunction } from './call-closure.ts';
 import { functionsLeadingTo } from './drivers.ts';
@@ -50,6 +50,7 @@ function evidenceOf(program: Program, { runner }: Run, paid: ReachedEffect): Omi
   const onPath = [...units].flatMap((unit) => [
     ...retriesOf(program, unit),
     ...wrapperRetriesIn(program, unit),
+    ...secondTriesIn(program, unit),
     ...redeliveredIn(program, unit),
   ]);
   return {
@@ -69,7 +70,7 @@ const paymentCallsIn = defineQuery((program: Program, unit: FileUnit): readonly 
     libraryCallees(program, { unit, call }).some(
       (callee) =>
         callee.operation.is === 'remote-call' &&
-        ['http', 'vendor'].includes(callee.library.category) &&
+        ['http', 'vendor', 'rpc'].includes(callee.library.category) &&
         paysOrBills(program, accessOf(program, { unit, call }, callee)),
     ),
   );

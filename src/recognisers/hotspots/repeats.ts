@@ -1,8 +1,9 @@
 /** Writes that a broker or a caller may repeat, with no retry in the code. */
 import { operationsIn } from '../../link/callgraph/index.ts';
-import type { FileUnit } from '../../link/ir/index.ts';
+import { sourcesOf } from '../../link/dataflow/index.ts';
+import { ALIAS, functionBody, literalProperty, returnedIds, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { HotspotSite } from '../../link/program-facts.ts';
-import { calleeText, type CallRef, type Program } from '../../link/values/index.ts';
+import { argument, calleeText, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import { enclosingFunctionAsAttempt, harmOfRepeating, isPayment, mostHarmful, sideEffectOf } from '../../models/side-effects/index.ts';
 import { driversOf } from '../background/index.ts';
 import { isTask, secondRunOf, workersIn } from '../messaging/index.ts';
@@ -49,10 +50,23 @@ function isRetriedWithOneKey(program: Program, { unit, call }: CallRef): boolean
     .some(({ key, location }) => key === 'stable' && location.path === unit.path && location.start.offset === call.span[0]);
 }
 
-/** Activities that are left to a default retry policy with no limit. */
+/** Activities and consumers that are left to a default retry policy with no limit. */
 export function endlessDefaults(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  return defaultRedeliveries(program, unit).map((call) => ({
-    ...siteAt(unit, 'endless-default', calleeText(unit, call), call.calleeSpan),
-    cause: 'default policy',
-  }));
+  const siteOf = (call: CallEvent): HotspotSite => siteAt(unit, 'endless-default', calleeText(unit, call), call.calleeSpan);
+  const consumers = operationsIn(program, unit, 'handler').filter(({ call, callee }) => neverGivesUp(program, { unit, call }, callee));
+  return [
+    ...defaultRedeliveries(program, unit).map((call) => ({ ...siteOf(call), cause: 'default policy' })),
+    ...consumers.map(({ call }): HotspotSite => ({ ...siteOf(call), variant: 'until-expiry' })),
+  ];
+}
+
+function neverGivesUp(program: Program, ref: CallRef, { operation }: OperationCallee): boolean {
+  if (operation.is !== 'handler' || operation.givesUpWith === undefined) return false;
+  const { argument: position, option, field } = operation.givesUpWith;
+  const options = argument(program, ref, position);
+  const decider = options && program.property(options, option);
+  if (decider?.is !== 'function') return true;
+  const { unit } = decider;
+  const { ids } = sourcesOf(unit, returnedIds(functionBody(unit, decider.function)), { edges: ALIAS });
+  return ids.every((id) => literalProperty(unit, id, field) === undefined);
 }

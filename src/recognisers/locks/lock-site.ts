@@ -15,6 +15,7 @@ import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
+import { needsExclusion } from './section/throttles.ts';
 import { ignoresFencingToken } from './section/unused-token.ts';
 import { writesKubernetesLease } from './stores/kubernetes-writes.ts';
 import { endsWithStatement, isOnPool } from './stores/pools.ts';
@@ -67,7 +68,8 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
   };
   const site = purpose === undefined ? withUnknownPurpose(lock, primitive) : lock;
   const { open, ...section } = site.section;
-  return open === true && ignoresFencingToken(program, ref, section) ? { ...site, section } : site;
+  const isNoThrottle = open === true && (needsExclusion(primitive, section) || ignoresFencingToken(program, ref, section));
+  return isNoThrottle ? { ...site, section } : site;
 }
 
 /** Messages must not name a library that is only a stand-in for an unresolved client. */

@@ -23,6 +23,7 @@ export { jobHandlers } from './effects/job-handlers.ts';
 export { defaultRedeliveries } from './options/default-redeliveries.ts';
 export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effects.ts';
 export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
+export { secondTriesIn } from './second-tries.ts';
 export { retriesOf, wrapperRetriesIn } from './sites.ts';
 export { nacksIn } from './requeue/nacked.ts';
 export { removingOptionOfWorker } from './options/removed-jobs.ts';

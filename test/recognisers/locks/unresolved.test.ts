@@ -56,8 +56,13 @@ describe.each([
 });
 
 describe('a key that is never released', () => {
+  it('is no throttle if a lock library takes it before stock moves', () => {
+    const take = 'handles.set(id, await redlock.acquire([id], 5000));';
+    expect(lockIn(imports + inFunction(take + WORK)).section.open).toBeUndefined();
+    expect(lockIn(imports + inFunction(take)).section.open).toBe(true);
+  });
+
   it.each([
-    'handles.set(id, await redlock.acquire([id], 5000));',
     "if (!await redis.set('lock:stock', '1', 'NX', 'EX', 30)) return;",
     "if (!await redis.set('stock', workerId, 'NX', 'EX', 30)) return;",
     "if (!await redis.set('stock', '1', 'NX', 'EX', 30)) return;",

@@ -224,7 +224,7 @@ const otherLocks: readonly Safeguard[] = [
           ${READ} if (signal.aborted) throw signal.error; ${FENCED_WRITE}
         });
       }`,
-    twins: [twin('too late', 'unknown', { ' AND fence < $3': '' }), twin('ineffective value', 'unknown', { [INCR]: 'Date.now()' })],
+    twins: [twin('too late', 'breaks', { ' AND fence < $3': '' }), twin('ineffective value', 'unknown', { [INCR]: 'Date.now()' })],
   },
   {
     rule: 'require-fencing',

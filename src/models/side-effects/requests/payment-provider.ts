@@ -15,7 +15,7 @@ export function paymentKeyOf(program: Program, ref: CallRef, callee: OperationCa
     category,
     packages: [name = ''],
   } = callee.library;
-  if (category !== 'http' && category !== 'vendor') return undefined;
+  if (category !== 'http' && category !== 'vendor' && category !== 'rpc') return undefined;
   const text = category === 'http' ? fullUrl(program, ref, callee) : `${name} ${calleeText(ref.unit, ref.call)}`;
   return paymentKeys.find(({ request }) => request.test(text));
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../link/heuristics/index.ts';
 import { argumentId, argumentIds, callsNamed, literalAt } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
+import { isOnInstant } from '../../../models/clock/index.ts';
 import { valueKind } from '../code/values.ts';
 
 export interface OperandPair {
@@ -82,7 +83,7 @@ function pairOf([left, right]: readonly (ValueId | undefined)[]): OperandPair | 
 /** Matches `compareAsc(a, b)` and `a.localeCompare(b)`. */
 export function comparatorOperands(unit: FileUnit, call: CallEvent): OperandPair | undefined {
   const name = unit.callName(call);
-  if (!TIME_COMPARATOR.test(name)) return undefined;
+  if (!TIME_COMPARATOR.test(name) && !isOnInstant(unit, call, 'compare')) return undefined;
   return pairOf(name === 'localeCompare' ? [unit.receiverId(call), ...argumentIds(call)] : argumentIds(call));
 }
 

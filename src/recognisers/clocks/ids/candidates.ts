@@ -23,7 +23,15 @@ import {
 } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Use, ValueId } from '../../../link/ir/index.ts';
 import { possibleValuesOf, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
-import { entropyOf, keepsTime, maxEntropy, MS_PER_SECOND, type ClockReading, type Entropy } from '../../../models/clock/index.ts';
+import {
+  entropyOf,
+  isEpochField,
+  keepsTime,
+  maxEntropy,
+  MS_PER_SECOND,
+  type ClockReading,
+  type Entropy,
+} from '../../../models/clock/index.ts';
 import { receivingParameters } from '../code/calls.ts';
 import { nearestName, stringAt, valueKind } from '../code/values.ts';
 import { addsNoUniqueness } from './uniqueness.ts';
@@ -132,7 +140,7 @@ function convertsToSeconds(unit: FileUnit, id: ValueId): boolean {
 }
 
 function throughFormattingMethod(candidate: IdCandidate, method: ValueId, name: string): readonly IdCandidate[] {
-  if (!keepsTime(name) && !TEXT_EDIT.test(name) && !DATE_FORMATTER.test(name)) return [];
+  if (!keepsTime(name) && !isEpochField(name) && !TEXT_EDIT.test(name) && !DATE_FORMATTER.test(name)) return [];
   return [{ ...candidate, id: method, isIsoString: candidate.isIsoString === true || ISO_METHODS.has(name) }];
 }
 

@@ -5,6 +5,7 @@
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { OUTCOME_PROPERTY, RELEASE_WORD } from '../../../link/heuristics/index.ts';
 import { usesOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import type { CriticalSection } from '../../../link/program-facts.ts';
 import { returnsOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { areDisjointKeys } from '../../../models/side-effects/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
@@ -20,6 +21,15 @@ export function mayBeThrottle(program: Program, ref: CallRef, acquisition: Acqui
   const getsNoHandle = returnsBoolean(program, wrapper) || readsOnlySuccess(program, ref);
   if (!getsNoHandle || returnsOutcome(program, ref.unit, ref.call)) return false;
   return !hasPossibleRelease(program, ref.unit, primitive) && releasesInFile(program, ref, acquisition).length === 0;
+}
+
+/** A bare `SET NX` before a reward may be a cooldown, so without a lock library the money or stock must have been read under the key. */
+export function needsExclusion({ operation }: Primitive, { effects }: CriticalSection): boolean {
+  return effects.some(({ fence, late, check, isMoneyOrStock = false }) => {
+    if (fence !== 'none' || late === 'harmless' || late === 'unknown') return false;
+    const isBooking = check !== undefined;
+    return operation.is === 'lock' ? isMoneyOrStock || isBooking : isMoneyOrStock && (isBooking || late === 'lost-update');
+  });
 }
 
 /** Skips inline callbacks, to find `tryClaim` in `limit(async () => { if (await tryClaim(key)) … })`. */

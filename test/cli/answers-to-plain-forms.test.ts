@@ -1,0 +1,24 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { readCases } from '../support/cases.ts';
+import { placesOf, reviewOf } from '../support/places-project.ts';
+import { scratch } from '../support/scratch.ts';
+
+const cases = readCases(path.resolve(import.meta.dirname, '../../fixtures/cases'));
+
+it.each([
+  ['lock-checked-before-write', 'b864fe08', 'settled'],
+  ['lock-never-released', '9b326b61', 'settled'],
+  ['path-ends-in-send', 'fc43ac51', 'settled'],
+  ['second-try-in-catch', 'a62b8087', 'settled'],
+  // That the node may get one invoice twice says nothing about a second invoice.
+  ['lightning-payment-of-new-invoice', 'f40a1fff', 'open'],
+])('in %s, the answer to hotspot %s is shown and %s', async (folder, hotspot, state) => {
+  const { files } = cases.find(({ name }) => name === `plain/${folder}`);
+  const review = await reviewOf(
+    scratch({ '.git/': '', ...Object.fromEntries(files), 'design-review.yml': files.get('answered-in-0.13.yml') }),
+  );
+  const place = placesOf(review).find(({ id }) => id.startsWith(hotspot));
+  expect(place).toMatchObject({ state, note: expect.stringContaining('Looked at before') });
+  expect(JSON.stringify(review)).toContain('This question is now a');
+});
