@@ -50,11 +50,11 @@ function judge(site: ConnectionSite): SiteVerdict<MessageId> {
   if (typeof state === 'object') return unknown(location, state);
   if (state === 'heard') return holds(location, 'its errors have a listener');
   if (state === 'restarts') return holds(location, 'the process exits when the connection is lost');
-  const related = borrower ? [{ location: borrower, message: 'keeps a borrowed client' }] : [];
+  const related = borrower ? [{ location: borrower, message: 'borrows a client' }] : [];
   // At the listener, so that adding one clears the pool's own finding.
   if (state === 'borrowed') return breaks(listener?.path === location.path ? listener : location, state, {}, { related, severity: 'low' });
   if (listener) related.push({ location: listener, message: 'its listener' });
-  const isLow = state === 'exits' || (isCaught && facts.recovers === 'always');
+  const isLow = state === 'exits' || (isCaught && state !== 'givesUp' && facts.recovers === 'always');
   const member = facts.ownPool ? `Its pool is in \`${facts.ownPool.member}\`. ` : '';
   const data = { what, effect: effectOf(site), advice: member + adviceFor(site), strategy: facts.strategy ?? '' };
   return breaks(location, state, data, { related, listenerChange, ...(isLow && { severity: 'low' }) });

@@ -8,7 +8,7 @@ export interface DropFacts {
   readonly when?: Condition;
   /** `always`: also after an uncaught exception that the process survives. */
   readonly recovers: 'always' | 'if-heard' | 'never';
-  /** It emits `'error'` only if there is a listener. */
+  /** While it reconnects, it throws no `'error'` for want of a listener. */
   readonly needsNoListener?: true;
   /** It has no connection before this method is called. */
   readonly openedBy?: string;
@@ -37,6 +37,12 @@ const boss = {
   isSafeToEdit: true,
   evidence: source('12.40.0', 'dist/db.js', 'it emits the errors of its pool'),
 } as const;
+const redis3 = {
+  libraries: ['redis-3'],
+  kind: 'redis',
+  recovers: 'always',
+  evidence: source('3.1.2', 'index.js', "a socket error is emitted as 'error'; with retry_strategy, only once that gives up"),
+} as const;
 const single = { kind: 'connection', recovers: 'never' } as const;
 
 /** The first that matches applies. */
@@ -45,12 +51,8 @@ export const dropFacts: readonly DropFacts[] = [
   { ...pool, libraries: ['drizzle-orm'], kind: 'db', ownPool: { member: '$client', option: 'connection', deadline: 'query' } },
   { ...boss, libraries: ['pg-boss-11'], when: { package: 'pg-boss', versions: '>=12' }, recovers: 'if-heard' },
   { ...boss, libraries: ['pg-boss-9', 'pg-boss', 'pg-boss-11'], recovers: 'always' },
-  {
-    libraries: ['redis-3'],
-    kind: 'redis',
-    recovers: 'always',
-    evidence: source('3.1.2', 'index.js', "a socket error is emitted as 'error'"),
-  },
+  { ...redis3, when: { written: 'retry_strategy' }, strategy: 'retry_strategy', needsNoListener: true },
+  redis3,
   {
     libraries: ['redis-4', 'redis-5'],
     kind: 'redis',
@@ -96,6 +98,7 @@ export const listeningAdopters: readonly {
   readonly unless?: Condition;
   readonly evidence: Evidence;
 }[] = [
+  { library: 'graphile-worker', name: 'run', evidence: source('0.16.6', 'dist/lib.js', 'it listens on pgPool and on its clients') },
   {
     library: 'prisma-adapter-pg',
     name: 'PrismaPg',

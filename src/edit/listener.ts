@@ -1,7 +1,8 @@
 /** Writes an `'error'` listener after a statement that does nothing but give a new client a name. */
 import type { ListenerChange, Suggestion } from '../link/index.ts';
 
-const DECLARATION = /^(?:export )?(?:const|let|var) ([\w$]+)(?: ?:[\w$.| ]+| )?=\s*$/;
+/** Another declared type may have no `on`. */
+const DECLARATION = /^(?:export )?(?:const|let|var) ([\w$]+)(?: ?: ?(?:\w+\.)?(?:Pool|PgBoss)(?: \| (?:null|undefined))*)? ?=\s*$/;
 const ASSIGNMENT = /^([\w$]+(?:\.#?[\w$]+)*) ?=\s*$/;
 /** The rest of the line, if it has no more code; otherwise only the semicolon. */
 const STATEMENT_END = /^(?:;?[ \t]*(?:\/\/.*)?(?=[\r\n]|$)|;)/;

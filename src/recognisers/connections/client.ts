@@ -2,7 +2,7 @@
 import type { DropFacts } from '../../catalog/index.ts';
 import { framesBinding, unitsCalling } from '../../link/callgraph/index.ts';
 import { flowsFrom, spreadFrom, type Spread } from '../../link/dataflow/index.ts';
-import { callsNamed, CONTENTS, EXPRESSION, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { argumentIds, callsNamed, CONTENTS, EXPRESSION, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { libraryCalleeOf, passedValues, possibleValuesOf } from '../../link/values/index.ts';
 import type { Abstract, CallRef, MaybeRef, OperationCallee, Program } from '../../link/values/index.ts';
@@ -64,17 +64,24 @@ export function containsClient(program: Program, client: Client, unit: FileUnit,
   }).found;
 }
 
+/** Whether the value is the client, comes from it, or was made with it, as by `drizzle(pool)`. */
+export function usesClient(program: Program, client: Client, ref: MaybeRef): boolean {
+  const creations = valuesAt(program, ref).flatMap((value) => creationOf(program, value) ?? []);
+  return creations.some(({ unit, call }) => call === client.call || containsClient(program, client, unit, argumentIds(call)));
+}
+
 /** Also true for an unresolved value that has the client's type or name, or that the client flows into. */
 export function mayBeClient(program: Program, client: Client, ref: MaybeRef): boolean {
   const { unit, id } = ref;
   if (id === undefined) return false;
   if (isClient(program, client, ref)) return true;
+  const written = unit.value(id);
+  if (written?.kind === 'member' && client.facts.lends && usesClient(program, client, { unit, id: written.object })) return true;
   const known = valuesAt(program, ref).filter((value) => value.is === 'library');
   if (known.length > 0)
     return known.some(
       (one) => client.facts.libraries.includes(one.library.id) && one.kind === client.facts.kind && !creationOf(program, one),
     );
-  const written = unit.value(id);
   const taker = written?.kind === 'parameter' ? unit.passedTo(written.function)?.call : undefined;
   const list = written?.kind === 'element' ? written.of : unit.receiverId(taker);
   if (list !== undefined && unit.value(list)?.kind === 'array') return containsClient(program, client, unit, [list]);

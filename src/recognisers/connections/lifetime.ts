@@ -15,7 +15,18 @@ import {
 } from '../../link/ir/index.ts';
 import { argument, creationOptions, optionAt, type CallRef, type Program } from '../../link/values/index.ts';
 import { endsProcess } from '../retries/index.ts';
-import { callsAnywhere, callsOn, containsClient, creationOf, isClient, mayBeClient, receiverOf, valuesAt, type Client } from './client.ts';
+import {
+  callsAnywhere,
+  callsOn,
+  creationOf,
+  isClient,
+  LISTEN,
+  mayBeClient,
+  receiverOf,
+  usesClient,
+  valuesAt,
+  type Client,
+} from './client.ts';
 import { listenersOf } from './listeners.ts';
 
 export function openersOf(program: Program, client: Client): readonly CallRef[] {
@@ -30,7 +41,7 @@ export function isUnusedPool({ unit, call, facts }: Client): boolean {
 }
 
 /** Whether the result is assigned to a member, or to a variable outside its function. */
-function isStored({ unit, call }: CallRef): boolean {
+export function isStored({ unit, call }: CallRef): boolean {
   const outer = unit.facts.bindings.filter((one) => one.function !== call.function).flatMap(({ writes }) => writes);
   const members = [...unit.index.memberWrites.values()].flat().map(({ event }) => event);
   return [...outer, ...members].some(
@@ -40,25 +51,34 @@ function isStored({ unit, call }: CallRef): boolean {
 
 /** Whether the client is closed after its work, by the function that creates it or by each one that opens or asks for it. */
 export function isShortLived(program: Program, client: Client): boolean {
-  const closes = callsOn(program, client, ['end', 'close', 'quit', 'disconnect', 'destroy', 'stop']);
-  if (closes.length === 0) return false;
-  const isClosed = (start: CallRef): boolean => closes.some((close) => close.unit === start.unit && endsWorkOf(start, close));
-  const callers = isStored(client) ? [] : callersOf(program, functionOf(client));
-  return [[client], openersOf(program, client), callers].some((starts) => starts.length > 0 && starts.every(isClosed));
+  const ends = callsOn(program, client, ['end', 'close', 'quit', 'disconnect', 'destroy', 'stop']);
+  const direct = [...ends, ...callsOn(program, client, ['destroy'], usesClient)].filter(({ unit, call }) => !isInCatch(unit, call));
+  const callers = (ref: CallRef): readonly CallRef[] => callersOf(program, functionOf(ref));
+  const closes = [...direct, ...direct.flatMap(callers)];
+  const isClosed = (start: CallRef): boolean =>
+    start.unit.facts.bindings.some(({ using, writes }) => using && isClient(program, client, { unit: start.unit, id: writes[0]?.value })) ||
+    closes.some((close) => close.unit === start.unit && endsWorkOf(program, client, start, close));
+  const askers = isStored(client) ? [] : callers(client);
+  const openers = openersOf(program, client);
+  const levels = [[client], openers, askers, askers.flatMap(callers), openers.flatMap(callers)];
+  return levels.some((starts) => starts.length > 0 && starts.every(isClosed));
 }
 
-function endsWorkOf(start: CallRef, { unit, call }: CallRef): boolean {
+/** Calls whose callback goes on with the same piece of work. */
+const CONTINUES: readonly string[] = ['then', 'finally', 'query', 'connect', 'Promise', 'setTimeout'];
+
+function endsWorkOf(program: Program, client: Client, start: CallRef, { unit, call }: CallRef): boolean {
   const isConditional = enclosing(unit, call).some(({ region }) => region.kind === 'branch' && !contains(region.span, start.call.span));
-  if (call.span[0] < start.call.span[0] || isInCatch(unit, call) || (isConditional && !isInFinally(unit, call))) return false;
+  const mayBeKept = isConditional && !isInFinally(unit, call) && isStored(client);
+  if (call.span[0] < start.call.span[0] || isInCatch(unit, call) || mayBeKept) return false;
   if (call.function === start.call.function) return true;
   const taker = unit.passedTo(call.function)?.call;
-  if (taker !== undefined)
-    return ['then', 'finally', 'query', 'connect'].includes(unit.methodName(taker)) && endsWorkOf(start, { unit, call: taker });
-  // A script's `main()`.
-  return start.call.function === 0 && unit.callsIn(0).some((one) => one.callee === unit.function(call.function)?.value);
+  if (taker === undefined || LISTEN.includes(unit.methodName(taker))) return false;
+  const continues = CONTINUES.includes(unit.callName(taker)) || isClient(program, client, receiverOf({ unit, call: taker }));
+  return continues && endsWorkOf(program, client, start, { unit, call: taker });
 }
 
-function comesFromClient(program: Program, client: Client, ref: CallRef): boolean {
+export function comesFromClient(program: Program, client: Client, ref: CallRef): boolean {
   return valuesAt(program, receiverOf(ref)).some((value) => creationOf(program, value)?.call === client.call);
 }
 
@@ -82,13 +102,9 @@ export function unheardBorrower(program: Program, pool: Client): CallRef | undef
       return argument(program, hook, 1)?.is !== 'function' || listeners.some((one) => lent.has(one.unit, receiverOf(one).id));
     });
   if (hearsEach || listeners.some((one) => comesFromClient(program, pool, one))) return undefined;
-  const usesPool = (orm: CallRef | undefined): boolean =>
-    orm !== undefined && (orm.call === pool.call || containsClient(program, pool, orm.unit, argumentIds(orm.call)));
   return (
     statementsOn(program, pool, ['begin', 'start transaction', 'listen']).find((one) => !isOnPool(one)) ??
-    callsAnywhere(program, pool.unit, ['transaction']).find((one) =>
-      valuesAt(program, receiverOf(one)).some((db) => usesPool(creationOf(program, db))),
-    )
+    callsOn(program, pool, ['transaction'], usesClient)[0]
   );
 }
 

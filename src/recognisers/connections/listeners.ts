@@ -10,8 +10,8 @@ import {
   libraryCalleeOf,
   meetsCatalogCondition,
   type CallRef,
-  type MaybeRef,
   type Program,
+  type Ref,
 } from '../../link/values/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isLog } from '../errors/index.ts';
@@ -45,7 +45,7 @@ export function reactionOf(program: Program, listener: CallRef): 'throws' | 'exi
 }
 
 /** The values that a library adds its own listener to. */
-export function adoptedValues(program: Program, unit: FileUnit): readonly MaybeRef[] {
+export function adoptedValues(program: Program, unit: FileUnit): readonly Ref[] {
   return listeningAdopters.flatMap(({ library, name, unless }) =>
     callsAnywhere(program, unit, [name]).flatMap((ref) => {
       const callee = libraryCalleeOf(program, ref);

@@ -1,8 +1,8 @@
 /** Clients that stay connected, and what a dropped connection does to each. */
 import { dropFacts, type DropFacts } from '../../catalog/index.ts';
-import { callsTo, framesBinding } from '../../link/callgraph/index.ts';
+import { callersOf, callsTo, framesBinding, functionOf } from '../../link/callgraph/index.ts';
 import { CONNECTION_ADDRESS } from '../../link/heuristics/index.ts';
-import { argumentIds, callsNamed, locate, type FileUnit } from '../../link/ir/index.ts';
+import { argumentIds, callsNamed, isInCatch, locate, type FileUnit } from '../../link/ir/index.ts';
 import type { ConnectionSite, Unknown } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/index.ts';
 import {
@@ -14,9 +14,9 @@ import {
   type CallRef,
   type Program,
 } from '../../link/values/index.ts';
-import { callFrequency } from '../short-lived/index.ts';
-import { createsClient, isClient, mayBeClient, receiverOf, valuesAt, type Client } from './client.ts';
-import { givesUp, isShortLived, isUnusedPool, openersOf, statementsOn, unheardBorrower } from './lifetime.ts';
+import { callFrequency, runsOnEveryEntry } from '../short-lived/index.ts';
+import { callsOn, containsClient, createsClient, isClient, mayBeClient, receiverOf, valuesAt, type Client } from './client.ts';
+import { comesFromClient, givesUp, isShortLived, isStored, isUnusedPool, openersOf, statementsOn, unheardBorrower } from './lifetime.ts';
 import { adoptedValues, listenersOf, reactionOf, survivesUncaught } from './listeners.ts';
 
 type State = ConnectionSite['state'];
@@ -62,9 +62,11 @@ function siteOf(program: Program, client: Client): readonly ConnectionSite[] {
   const { unit, call, facts } = client;
   if (isUnusedPool(client) || isShortLived(program, client)) return [];
   const own = listenersOf(program, unit, 'error').filter((one) => isClient(program, client, receiverOf(one)));
-  const borrower = facts.lends && unheardBorrower(program, client);
+  // A possible borrower only widens the advice for a pool that has no listener.
+  const [possible] = facts.lends && own.length === 0 ? callsOn(program, client, ['connect'], mayBeClient) : [];
+  const borrower = facts.lends && (unheardBorrower(program, client) ?? possible);
   const found = stateOf(program, client, own);
-  const state = found === 'heard' && borrower ? 'borrowed' : found;
+  const state = found === 'heard' && borrower && borrower !== possible ? 'borrowed' : found;
   const needsImporters = program.files === undefined && (state !== 'heard' || facts.lends === true);
   const canEdit =
     facts.isSafeToEdit && unit.function(call.function)?.kind !== 'field' && !unit.facts.bindings.some(({ name }) => name === 'console');
@@ -86,13 +88,16 @@ function stateOf(program: Program, client: Client, own: readonly CallRef[]): Sta
   const { unit, facts } = client;
   const isUnopened = facts.openedBy !== undefined && openersOf(program, client).length === 0;
   if (isUnopened && (own.length === 0 || facts.recovers === 'never')) return doubt('no call is seen to open it');
+  if (facts.recovers === 'never' && !isStored(client) && runsOnEveryEntry(program, client))
+    return doubt('each request or job opens its own');
   if (own.length > 0 && (facts.recovers === 'never' || givesUp(program, client))) return stateAfterEnd(program, client, own);
   const reactions = own.map((one) => reactionOf(program, one));
   if (reactions.includes('throws')) return 'throws';
   if (reactions.includes('exits')) return 'exits';
-  if (facts.needsNoListener || own.some((one) => one.unit.methodName(one.call) !== 'once')) return 'heard';
+  const isQuiet = facts.needsNoListener === true && !givesUp(program, client);
+  if (isQuiet || own.some((one) => one.unit.methodName(one.call) !== 'once')) return 'heard';
   const adopted = adoptedValues(program, unit);
-  if (adopted.some((one) => isClient(program, client, one))) return 'heard';
+  if (adopted.some((one) => containsClient(program, client, one.unit, [one.id]))) return 'heard';
   const others = listenersOf(program, unit, 'error', undefined).filter((one) => !own.includes(one));
   if ([...adopted, ...others.map(receiverOf)].some((one) => mayBeClient(program, client, one)))
     return doubt('a listener is added to a value that may be this client');
@@ -103,12 +108,16 @@ function stateOf(program: Program, client: Client, own: readonly CallRef[]): Sta
 /** For a client that has a listener, but stays closed unless the program replaces it. */
 function stateAfterEnd(program: Program, client: Client, own: readonly CallRef[]): State {
   const { unit, facts } = client;
-  const onClose = listenersOf(program, unit, 'close', 'end').filter((one) => mayBeClient(program, client, receiverOf(one)));
+  const onClose = listenersOf(program, unit, 'close', 'end').filter(
+    (one) => mayBeClient(program, client, receiverOf(one)) || comesFromClient(program, client, one),
+  );
   const reactions = [...own, ...onClose].map((one) => reactionOf(program, one));
   if (reactions.includes('exits')) return 'restarts';
   if (reactions.some((one) => one !== 'logs')) return doubt('its listeners may replace it, or end the process');
   if (callsNamed(unit, ['setInterval']).length > 0 && statementsOn(program, client, ['listen']).length > 0)
     return doubt('a timer may poll for the notifications that it misses');
+  const callers = callersOf(program, functionOf(client)).filter((one) => one.unit !== unit || one.call.function !== client.call.function);
+  if (callers.some((one) => isInCatch(one.unit, one.call))) return doubt('a failed call may replace it');
   if (facts.recovers === 'never') return 'deaf';
   return openersOf(program, client).some((one) => callFrequency(program, one).kind !== 'once')
     ? doubt('a later call may open it again')

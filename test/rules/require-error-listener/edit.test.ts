@@ -12,7 +12,8 @@ const IMPORTS = "import pg, { Pool, Client } from 'pg';\nimport PgBoss from 'pg-
 /** `«name»` marks where the listener belongs. A form without it must stay as it is. */
 const FORMS = [
   'export const c = NEW;«c»\nc.OPEN();',
-  'export const c: Db | undefined = NEW; // shared«c»\nc.OPEN();',
+  'export const c: Queryable = NEW;\nc.OPEN();',
+  'export const c: pg.Pool | undefined = NEW; // shared«c»\nc.OPEN();',
   'const c =\n  NEW«c»\n/** Opens it. */\nc.OPEN()',
   'export const open = () => c.OPEN()\nconst c = NEW«c»',
   'var c = NEW;«c» c.OPEN();',
@@ -61,6 +62,13 @@ it.each(CLIENTS)('adds exactly one statement to %s, or nothing', async (made, op
     await fallacies(root, 'fix', '--rule', RULE);
     expect(Object.keys(files).map((path) => readFileSync(join(root, path), 'utf8'))).toEqual(write(isEdited ? `\n$1${LISTENER}` : ''));
   }
+});
+
+it('advises both listeners where a typed parameter lends a client', async () => {
+  const { findings } = await judgedBy(RULE, {
+    'src/db.ts': `${IMPORTS}export const c = new Pool();\nexport const borrow = (pool: Pool) => pool.connect();`,
+  });
+  expect(JSON.stringify(findings)).toContain('each client that it lends');
 });
 
 it('agrees in ESLint, review and fix, and leaves a low finding for a transaction', async () => {

@@ -28,6 +28,11 @@ const PRISMA = `${POOL} import { PrismaPg } from '@prisma/adapter-pg'; export co
 const BEGIN = "export async function run() { const one = await c.connect(); try { await one.query('BEGIN'); } finally { one.release(); } }";
 const CAUGHT = "process.on('uncaughtException', (error) => console.error(error));";
 const USE = "import { c } from './db';";
+const work = (rest: string) => `${PG} export async function run() { const c = new Client(); await c.connect(); ${rest} }`;
+const redis3 = (delay: string) => `${REDIS} export const c = createClient({ retry_strategy: (o) => ${delay} });`;
+const V3 = { redis: '3.1.2' };
+const OPEN = `${PG} let c; async function open() { c = new Client(); c${LOG} await c.connect(); } open();`;
+const KYSELY = `${PG} import { Kysely, PostgresDialect } from 'kysely'; const db = new Kysely({ dialect: new PostgresDialect({ pool: new Pool() }) });`;
 const BUG = 'medium unheard';
 
 const FORMS: [name: string, expected: string, db: string, other?: string, versions?: object][] = [
@@ -89,6 +94,25 @@ const FORMS: [name: string, expected: string, db: string, other?: string, versio
   ['a script', '', `${POOL} async function main() { await c.query('select 1'); await c.end(); } main();`],
   ['a shutdown', BUG, `${POOL} process.on('SIGTERM', () => c.end());`],
   ['a shutdown through a getter', BUG, `${PG} let c; export const get = () => (c ??= new Pool()); export const stop = () => get().end();`],
+  ['a closing helper', '', `${work('await close(c);')} function close(x) { return x.end(); }`],
+  ['a closing helper for signals', BUG, `${work("process.on('SIGTERM', () => close(c));")} function close(x) { return x.end(); }`],
+  ['a close in each branch', '', work('if (a) await c.end(); else await c.end();')],
+  ['a close after a failure', BUG, work('try { await check(c); } catch { await c.end(); } return c;')],
+  ['a close in a timer', '', work('setTimeout(() => c.end(), 500);')],
+  ['a close in a promise', '', work("return new Promise((done) => c.query('select 1', () => c.end(done)));")],
+  ['a close in a callback', '', `${REDIS} const c = createClient(); c.get('a', () => c.quit());`, '', V3],
+  ['using', '', "import mysql from 'mysql2/promise'; export async function run() { await using c = await mysql.createConnection(url); }"],
+  ['a close through Kysely', '', `${KYSELY} await db.destroy();`],
+  ['a shutdown through Kysely', BUG, `${KYSELY} process.on('SIGTERM', () => db.destroy());`],
+  ['a client for each request', 'unknown', `${work('')} import express from 'express'; express().get('/', run);`],
+  ['a listener through Drizzle', 'unknown', `${PG} ${DRIZZLE} export const db = drizzle(new Pool()); db.$client${LOG}`],
+  ['a reconnect after a query', 'unknown', `${OPEN} export async function run() { try { await c.query(sql); } catch { await open(); } }`],
+  ['no reconnect after a query', 'medium deaf', `${OPEN} export const run = () => c.query(sql);`],
+  ["a reconnect on a channel's close", 'unknown', `${amqp()} c${LOG} (await c.createChannel()).on('close', () => reopen());`],
+  ['an endless retry_strategy', 'holds', redis3('100'), '', V3],
+  ['a limited retry_strategy', BUG, redis3("o.attempt > 9 ? new Error('down') : 100"), '', V3],
+  ['a heard limited retry_strategy', 'medium givesUp', `${redis3("o.attempt > 9 ? new Error('down') : 100")} c${LOG}`, CAUGHT, V3],
+  ['Graphile Worker', 'holds', `${POOL} import { run } from 'graphile-worker'; await run({ pgPool: c });`],
   ['LISTEN', 'medium deaf', `${SINGLE} c${LOG} await c.query('LISTEN jobs');`],
   ['LISTEN and polling', 'unknown', `${SINGLE} c${LOG} await c.query('LISTEN jobs'); setInterval(poll, 5000);`],
   [
