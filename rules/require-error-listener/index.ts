@@ -14,7 +14,7 @@ export default defineRule<object, MessageId>({
   question: 'Does the service keep working after a connection drops?',
   fallacy: 'the network is reliable',
   severity: 'medium',
-  preset: 'strict',
+  preset: 'recommended',
   items: ['1.5'],
   messages: {
     unheard: { what: "This `{what}` client has no `'error'` listener.", why: '{effect}', fix: '{advice}' },

@@ -6,7 +6,17 @@ import type { Review } from '../../checklist/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
-import { edit, expectEntriesOf, GATES, identities, lostLines, storedRelease, storedTexts } from './stored-release.ts';
+import {
+  acceptPools,
+  edit,
+  expectEntriesOf,
+  GATES,
+  identities,
+  lostLines,
+  POOL_NOT_COMPARED,
+  storedRelease,
+  storedTexts,
+} from './stored-release.ts';
 
 const MARKS = /"(?:stale|closedSince)"/g;
 
@@ -45,7 +55,7 @@ describe.each([
     expect(releasedCheck.findings).toHaveLength(baselined + 2);
     expect(identities(current)).toEqual(identities(releasedCheck));
     expect((await checkJson(root)).summary).toMatchObject({ baselined, suppressed: 2 });
-    expect(await fallacies(root, 'check', ...GATES)).toMatchObject({ code: 0, stderr: '' });
+    expect(await fallacies(await acceptPools(root), 'check', ...GATES)).toMatchObject({ code: 0, stderr: '' });
   });
 
   it('keep every value and label in the JSON review, with nothing stale, outdated or changed', async () => {
@@ -56,7 +66,7 @@ describe.each([
     const json = JSON.stringify(current);
     expect(storedPhrases(root).filter(([, text]) => !json.includes(text))).toEqual([]);
     expect(json.match(MARKS)).toBeNull();
-    expect(current.changes).toMatchObject({ new: [], fixed: [], notCompared: [], verdicts: [] });
+    expect(current.changes).toMatchObject({ new: [], fixed: [], notCompared: [POOL_NOT_COMPARED], verdicts: [] });
     expect(current.changes?.reviewers).toEqual(UNCHANGED_ENTRIES);
     expect(current.changes?.conclusion).toBeUndefined();
   });
@@ -126,7 +136,7 @@ describe.each([
     expect(citedLines(current)).toEqual(before);
     expect(JSON.stringify(current).match(MARKS)).toBeNull();
     expect(current.changes).toMatchObject({ new: [], fixed: [], reviewers: UNCHANGED_ENTRIES });
-    expect((await fallacies(root, 'check', ...GATES)).code).toBe(0);
+    expect((await fallacies(await acceptPools(root), 'check', ...GATES)).code).toBe(0);
   });
 
   it.each([

@@ -13,7 +13,7 @@ const { released, releasedCheck, readJson, copyOfService, reviewSinceRelease } =
 const risks = ({ reviewerRisks }: Review) =>
   new Set(reviewerRisks.map(({ id, what, severity, by, stale }) => ({ id, what, severity, by, stale })));
 
-it("has files that are valid by today's schemas, and a baseline that leaves only the new kind of finding", async () => {
+it("has files that are valid by today's schemas, and a baseline that leaves only the new kinds of finding", async () => {
   const root = copyOfService();
   expect([
     ...violations('findings', releasedCheck),
@@ -21,7 +21,7 @@ it("has files that are valid by today's schemas, and a baseline that leaves only
     ...violations('baseline', readJson('market/fallacies-baseline.json')),
     ...violations('answers', parse(answersText(root))),
   ]).toEqual([]);
-  expect((await checkJson(root)).findings.map(({ messageId }) => messageId)).toEqual(['unattended', 'unattended']);
+  expect((await checkJson(root)).findings.map(({ messageId }) => messageId)).toEqual(['unheard', 'unheard', 'unattended', 'unattended']);
 });
 
 it('keeps its risks, and the answers to payments that are now findings', async () => {
@@ -63,10 +63,11 @@ it('keeps the rule, message id, range and fingerprint of each finding', async ()
 
 it('fails no default run for the suppression or baseline entry of a finding that is now low, a hotspot or gone', async () => {
   const root = storedRelease('0.11.0', 'desk').copyOfService();
+  await fallacies(root, 'fix', '--rule', 'require-error-listener');
   const { findings, hotspots } = await checkJson(root, '--no-baseline', '--show', 'hotspots');
   expect((readJson('desk-findings.json') as CheckReport).findings).toHaveLength(8);
   expect(findings.map(({ severity }) => severity)).toEqual(['low', 'low']);
-  expect(hotspots.map(({ location }) => location.start.line)).toContain(10);
+  expect(hotspots.map(({ location }) => location.start.line)).toContain(11);
   for (const command of ['check', 'review']) expect(await fallacies(root, command)).toMatchObject({ code: 0 });
 });
 

@@ -75,7 +75,7 @@ describe('a service whose findings and questions have changed', () => {
   it('has a baseline that leaves only the new kinds of finding, and passes after the upgrade step', async () => {
     const root = copy();
     expect(violations('baseline', readJson('lockers/fallacies-baseline.json'))).toEqual([]);
-    expect((await checkJson(root)).findings.map(({ messageId }) => messageId)).toEqual(['markedFirst', 'refunded']);
+    expect((await checkJson(root)).findings.map(({ messageId }) => messageId)).toEqual(['unheard', 'markedFirst', 'refunded']);
     for (const command of ['baseline', 'check']) expect(await fallacies(root, command)).toMatchObject({ code: 0 });
   });
 
@@ -87,7 +87,11 @@ describe('a service whose findings and questions have changed', () => {
     });
     const today = await review(copy());
     expect(recorded(today)).toEqual(recorded(readJson('lockers-review.json') as Review));
-    expect(today.conclusion.meeting.since.problems.map(({ id }) => id)).toEqual(['refund-after-lost-reply', 'marked-before-work']);
+    expect(today.conclusion.meeting.since.problems.map(({ id }) => id)).toEqual([
+      'refund-after-lost-reply',
+      'marked-before-work',
+      'dropped-connection',
+    ]);
     expect(today.conclusion.meeting.since.risks).toBeUndefined();
   });
 });

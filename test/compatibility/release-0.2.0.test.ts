@@ -5,7 +5,7 @@ import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
-import { decisions, edit, GATES, storedRelease, withSqlHidden } from './stored-release.ts';
+import { acceptPools, decisions, edit, GATES, storedRelease, withSqlHidden } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, review, reviewSinceRelease, mergedPage } = storedRelease('0.2.0', 'shop');
 
@@ -22,11 +22,12 @@ describe('the files of 0.2.0', () => {
     expect(outline(await checkJson(copyOfService(), '--no-baseline'))).toEqual(expect.arrayContaining(before));
   });
 
-  it('pass every gate of `check`', async () => {
-    const { code, stdout, stderr } = await fallacies(copyOfService(), 'check', '--format', 'json', '--show', 'hotspots', ...GATES);
+  it('pass every gate of `check` after the upgrade step', async () => {
+    const root = await acceptPools(copyOfService());
+    const { code, stdout, stderr } = await fallacies(root, 'check', '--format', 'json', '--show', 'hotspots', ...GATES);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const { summary, hotspots = [] } = JSON.parse(stdout) as CheckReport;
-    expect(summary.baselined).toBe(8);
+    expect(summary.baselined).toBe(9);
     expect(hotspots.filter(({ source }) => source === 'lock-write').map(({ fingerprint }) => fingerprint.slice(0, 8))).toEqual([CLAIM]);
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { decisions, edit, GATES, identities, storedRelease } from './stored-release.ts';
+import { acceptPools, decisions, edit, GATES, identities, storedRelease } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, reviewSinceRelease, mergedPage } = storedRelease('0.3.0', 'depot');
 
@@ -13,10 +13,11 @@ describe('the files of 0.3.0', () => {
     expect(outline(await checkJson(copyOfService(), '--no-baseline', '--show', 'hotspots'))).toEqual(expect.arrayContaining(before));
   });
 
-  it('pass every gate of `check`', async () => {
-    const { code, stdout, stderr } = await fallacies(copyOfService(), 'check', '--format', 'json', ...GATES);
+  it('pass every gate of `check` after the upgrade step', async () => {
+    const root = await acceptPools(copyOfService());
+    const { code, stdout, stderr } = await fallacies(root, 'check', '--format', 'json', ...GATES);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect((JSON.parse(stdout) as CheckReport).summary.baselined).toBe(6);
+    expect((JSON.parse(stdout) as CheckReport).summary.baselined).toBe(7);
   });
 
   it('keep every answer, risk, draft, dismissal and action, with nothing stale, new or fixed', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { decisions, edit, GATES, storedRelease } from './stored-release.ts';
+import { decisions, edit, GATES, POOL_NOT_COMPARED, storedRelease } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, reviewSinceRelease, mergedPage } = storedRelease('0.4.0', 'billing');
 
@@ -30,15 +30,18 @@ describe('the files of 0.4.0', () => {
     ]);
   });
 
-  it('fail `check` only for the nested retries, until the baseline is renewed', async () => {
+  it('fail `check` only for the pool and the nested retries, until the baseline is renewed', async () => {
     const root = copyOfService();
     const { code, stdout, stderr } = await fallacies(root, 'check', '--format', 'json', ...GATES);
     const { findings, summary } = JSON.parse(stdout) as CheckReport;
     expect({ code, stderr, baselined: summary.baselined }).toEqual({ code: 1, stderr: '', baselined: 19 });
-    expect(findings.filter(({ suppression }) => suppression === undefined)).toMatchObject(NESTED_RETRIES);
+    expect(findings.filter(({ suppression }) => suppression === undefined)).toMatchObject([
+      { rule: 'require-error-listener' },
+      ...NESTED_RETRIES,
+    ]);
 
     const renewed = await fallacies(root, 'baseline');
-    expect(renewed.stdout + renewed.stderr).toContain('2 added, 0 removed');
+    expect(renewed.stdout + renewed.stderr).toContain('3 added, 0 removed');
     expect((await fallacies(root, 'check', ...GATES)).code).toBe(0);
   });
 
@@ -47,7 +50,7 @@ describe('the files of 0.4.0', () => {
     expect(decisions(current)).toEqual(decisions(released));
     expect(current.changes).toMatchObject({
       new: [],
-      notCompared: [{ in: 'current', count: NESTED_RETRIES.length }],
+      notCompared: [POOL_NOT_COMPARED, { in: 'current', count: NESTED_RETRIES.length }],
       fixed: [],
       verdicts: [],
       reviewers: { new: [], closed: [], recheck: [], dismissed: [] },

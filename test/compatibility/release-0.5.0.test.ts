@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
-import { decisions, identities, lostLines, storedRelease } from './stored-release.ts';
+import { acceptPools, decisions, identities, lostLines, storedRelease } from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, reviewSinceRelease } = storedRelease('0.5.0', 'billing');
 
@@ -13,7 +13,7 @@ describe('the files of 0.5.0', () => {
     // The finding at src/server.ts:11 already reports the write of the consumer at line 22.
     const hotspots = releasedCheck.hotspots.filter(({ location }) => location.path !== 'src/workers.ts' || location.start.line !== 22);
     expect(identities(current)).toEqual(identities({ ...releasedCheck, hotspots }));
-    expect((await fallacies(root, 'check', '--fail-on', 'low', '--strict-input')).code).toBe(0);
+    expect((await fallacies(await acceptPools(root), 'check', '--fail-on', 'low', '--strict-input')).code).toBe(0);
   });
 
   it('keep every answer, risk, draft, dismissal and action, with nothing stale or fixed', async () => {

@@ -3,7 +3,17 @@ import { parse } from 'yaml';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
-import { edit, expectEntriesOf, GATES, identities, lostLines, storedRelease, storedTexts } from './stored-release.ts';
+import {
+  acceptPools,
+  edit,
+  expectEntriesOf,
+  GATES,
+  identities,
+  lostLines,
+  POOL_NOT_COMPARED,
+  storedRelease,
+  storedTexts,
+} from './stored-release.ts';
 
 const { released, releasedCheck, copyOfService, output, review, reviewSinceRelease, mergedPage } = storedRelease('0.6.0', 'billing');
 const OUTCOMES_AND_ENTRIES = [
@@ -14,12 +24,12 @@ const OUTCOMES_AND_ENTRIES = [
 ];
 
 describe('the files of 0.6.0', () => {
-  it('give the same findings, suppressions, hotspots and recorded risks, and pass every gate of `check`', async () => {
+  it('give the same findings, suppressions, hotspots and recorded risks, and pass every gate of `check` after the upgrade step', async () => {
     const root = copyOfService();
     const current = await checkJson(root, '--no-baseline', '--show', 'hotspots', '--show', 'risks');
     expect(releasedCheck.findings).toHaveLength(23);
     expect(identities(current)).toEqual(identities(releasedCheck));
-    expect(await fallacies(root, 'check', ...GATES)).toMatchObject({ code: 0, stderr: '' });
+    expect(await fallacies(await acceptPools(root), 'check', ...GATES)).toMatchObject({ code: 0, stderr: '' });
   });
 
   it('keep every value in the JSON review, with nothing stale, outdated or changed', async () => {
@@ -30,7 +40,7 @@ describe('the files of 0.6.0', () => {
     const json = JSON.stringify(current);
     expect(storedTexts(root).filter(([, text]) => !json.includes(text))).toEqual([]);
     expect(json.match(/"(?:stale|closedSince)"/g)).toBeNull();
-    expect(current.changes).toMatchObject({ new: [], fixed: [], notCompared: [], verdicts: [] });
+    expect(current.changes).toMatchObject({ new: [], fixed: [], notCompared: [POOL_NOT_COMPARED], verdicts: [] });
     expect(current.changes?.reviewers).toEqual({ new: [], closed: [], recheck: [], dismissed: [], unchanged: 9 });
     expect(current.changes?.conclusion).toBeUndefined();
   });

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import type { Review } from '../../checklist/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
-import { fallacies, sharingReviews } from '../support/real-cli.ts';
+import { checkJson, fallacies, sharingReviews } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 export const GATES = ['--fail-on', 'low', '--fail-on-empty', '--strict-input', '--strict-suppressions'];
@@ -57,14 +57,28 @@ export function storedRelease(version: string, service: string) {
   return { released, releasedCheck, readJson, copyOfService, output, review, reviewSinceRelease, mergedPage };
 }
 
+/** The pools of the stored services have no listener, which no release up to 0.12.0 reported. */
+const LISTENER_RULE = 'require-error-listener';
+export const POOL_NOT_COMPARED = { count: 1, in: 'current', reason: `The earlier review did not run ${LISTENER_RULE}.` };
+
+/** The upgrade step. Expects that the stored baseline leaves only those pools. */
+export async function acceptPools(root: string): Promise<string> {
+  const open = (await checkJson(root)).findings.filter(({ suppression }) => suppression === undefined);
+  expect(new Set(open.map(({ rule }) => rule))).toEqual(new Set([LISTENER_RULE]));
+  const { stdout, stderr } = await fallacies(root, 'baseline');
+  expect(stdout + stderr).toContain(`${open.length} added`);
+  return root;
+}
+
 export function edit(root: string, file: string, from: string, to: string): void {
   writeFileSync(path.join(root, file), readFileSync(path.join(root, file), 'utf8').replace(from, to));
 }
 
 /** What identifies the findings, hotspots and recorded risks of a report. A repeated mail was high up to 0.11.0. */
 export function identities({ findings, hotspots = [], reviewerRisks = [] }: CheckReport): Set<object> {
+  const compared = findings.filter(({ rule }) => rule !== LISTENER_RULE);
   return new Set([
-    ...findings.map(({ rule, messageId, location, fingerprint, severity, suppression, message }) => {
+    ...compared.map(({ rule, messageId, location, fingerprint, severity, suppression, message }) => {
       const isRepeatedMail = ['require-idempotency-key', 'no-cron-on-every-replica'].includes(rule) && message.includes('sendMail');
       return { rule, messageId, location, fingerprint, suppression, ...(!isRepeatedMail && { severity }) };
     }),

@@ -79,7 +79,7 @@ it('agrees in ESLint, review and fix, and leaves a low finding for a transaction
   const [linted] = await new ESLint({
     cwd: root,
     overrideConfigFile: true,
-    overrideConfig: [plugin.configs.project, plugin.configs.strict],
+    overrideConfig: [plugin.configs.parser, plugin.configs.editor],
   }).lintFiles('src/db.js');
   const messages = linted.messages.filter(({ ruleId }) => ruleId === `fallacies/${RULE}`);
   expect(messages.map(({ suggestions }) => suggestions?.[0]?.fix.text)).toEqual([`\na${LISTENER}`]);
