@@ -42,7 +42,11 @@ export const subjects: Readonly<Record<string, Subject>> = {
     cure: forms.scheduled((job) => `rent ${job.id} ${job.timestamp}`),
     wrong: { form: forms.scheduled((job) => job.data.key), trial: 'second' },
   },
-  'claim-first': { texts: ['permanentClaim.first'], cure: forms.claimFirst, costs: { redelivery: 'a duplicate is worse than a loss' } },
+  'claim-first': {
+    texts: ['permanentClaim.first', 'permanentClaim.unlessKeyed'],
+    cure: forms.claimFirst,
+    costs: { redelivery: 'a duplicate is worse than a loss' },
+  },
   'released-claim': { texts: ['permanentClaim'], cure: forms.releasedOnRefusal },
   'leased-row': {
     texts: ['fence.claim', 'lockExpiry.row', 'lockExpiry.job', 'storeLease.sql'],

@@ -1,3 +1,4 @@
+import { codeLines, withCode } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
 import { quoted } from '../shared/advice/code-names.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
@@ -85,12 +86,12 @@ export default defineRule<object, MessageId>({
     tie: {
       what: 'These messages get the same {name}, and a query relies on it for their order.',
       why: 'The database returns equal times in any order, so an answer can come before its question.',
-      fix: cures.tieBreak.fix,
+      fix: withCode(codeLines.tieBreak, cures.tieBreak.fix),
     },
     monotonicAcross: {
       what: 'Monotonic times in {name} are compared across processes.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
-      fix: cures.storeVersion.fix,
+      fix: withCode(codeLines.sequence, cures.storeVersion.fix),
     },
   },
   options: {
@@ -138,18 +139,19 @@ function wordingOf({ decides, provider, inMessage }: ClockDecision): Readonly<Re
         ? 'Two events can share a second, and then the older one can win.'
         : 'A late event can overwrite newer state, or a new one be dropped.',
       // A provider sends no version back, and one that the receiver raises would order events by their arrival.
-      advice: hasFineTime && !comparesSeconds ? cures.eventTime.fix : cures.currentState.variants.record,
+      advice: hasFineTime && !comparesSeconds ? withCode(codeLines.eventTime, cures.eventTime.fix) : cures.currentState.variants.record,
     };
   }
   if (decides === 'order') {
     const harm = 'With clock skew, a later change can get an earlier timestamp.';
-    return { flaw: "a time from each writer's own clock", harm, advice: cures.storeVersion.fix };
+    return { flaw: "a time from each writer's own clock", harm, advice: withCode(codeLines.sequence, cures.storeVersion.fix) };
   }
   if (decides === 'last-write-wins') {
     const harm = 'A writer whose clock runs ahead can overwrite newer data.';
-    return { flaw: 'each writer uses its own clock', harm, advice: cures.versionCheck.variants.lastWrite };
+    return { flaw: 'each writer uses its own clock', harm, advice: withCode(codeLines.rowVersion, cures.versionCheck.variants.lastWrite) };
   }
-  return { advice: cures.storeVersion.variants[inMessage === true ? 'message' : 'increment'] };
+  const { message, increment } = cures.storeVersion.variants;
+  return { advice: inMessage === true ? message : withCode(codeLines.counter, increment) };
 }
 
 function judgeCursor({ location, subject, store, page }: ClockDecision): SiteVerdict<MessageId> {

@@ -1,6 +1,8 @@
 /** Chooses the guard that fits a write under an expiring lock. */
 import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
+import { codeLines, withCode } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
+import { deduplicationFor, keyLine } from '../shared/advice/key-advice.ts';
 import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 const LIMIT: Note = {
@@ -9,10 +11,20 @@ const LIMIT: Note = {
   text: "Repeat any limit that you checked in the update's filter, and roll back if no row changed.",
 };
 
-function cureOfInsert({ check, onMongoDb }: SectionEffect): string {
+const isSql = (syntax: SectionEffect['syntax']): boolean => syntax === 'sql' || syntax === 'postgres';
+
+function cureOfInsert({ check, onMongoDb, syntax }: SectionEffect): string {
   const { insert, checkedInsert, parentCounter, parentVersion } = cures.fence.variants;
-  if (check === 'other') return onMongoDb === true ? parentCounter : parentVersion;
-  return check === 'sql' ? checkedInsert : insert;
+  if (check === 'other' && onMongoDb === true) return withCode(codeLines.parentCounter, parentCounter);
+  if (check === 'other') return withCode(isSql(syntax) ? codeLines.parentVersion : undefined, parentVersion);
+  if (check === 'sql') return withCode(codeLines.parentLock, checkedInsert);
+  return withCode(syntax === 'postgres' ? codeLines.uniqueRow : undefined, insert);
+}
+
+function cureOfUpdate({ syntax }: SectionEffect): string {
+  const { row } = cures.versionCheck.variants;
+  if (syntax === 'mongodb') return withCode(codeLines.documentVersion, row);
+  return withCode(isSql(syntax) ? codeLines.rowVersion : undefined, row);
 }
 
 /** A conditional write cannot stop an insert or a call from running twice. */
@@ -20,12 +32,16 @@ export function adviceFor(write: SectionEffect): {
   readonly fix: string;
   readonly notes?: readonly Note[];
 } {
-  const { late, category, operation, money } = write;
-  const { fence, compareAndSet, versionCheck, deduplication, permanentClaim } = cures;
-  if (late !== 'duplicate' && category === 'cache') return { fix: compareAndSet.variants.keys };
-  if (late !== 'duplicate') return { fix: category === 'database' ? versionCheck.variants.row : fence.fix };
-  if (category === 'database') return operation === 'insert' ? { fix: cureOfInsert(write) } : { fix: deduplication.fix, notes: [LIMIT] };
+  const { late, category, operation, money, syntax } = write;
+  const { fence, compareAndSet, permanentClaim } = cures;
+  if (late !== 'duplicate' && category === 'cache') return { fix: withCode(codeLines.swap, compareAndSet.variants.keys) };
+  if (late !== 'duplicate') return { fix: category === 'database' ? cureOfUpdate(write) : fence.fix };
+  if (category === 'database')
+    return operation === 'insert'
+      ? { fix: cureOfInsert(write) }
+      : { fix: deduplicationFor(syntax), notes: syntax === 'mongodb' ? [LIMIT, retryNotes.session] : [LIMIT] };
+  const line = keyLine(syntax);
   return money === true && category !== 'cache'
-    ? { fix: fence.variants.key, notes: [retryNotes.receiver] }
-    : { fix: permanentClaim.variants.first };
+    ? { fix: withCode(line, fence.variants.key), notes: [line ? retryNotes.honoured : retryNotes.receiver] }
+    : { fix: withCode(line, permanentClaim.variants[line ? 'unlessKeyed' : 'first']) };
 }

@@ -77,9 +77,9 @@ it('tells the receiver of a webhook to record what must happen once', async () =
   const review = await reviewOf(server('api', code));
   expect(riskOf(review, 'duplicate-write')).toMatchObject({
     consequence: 'A slow or failed response makes the sender repeat the event.',
-    fix: cures.deduplication.fix,
+    fix: cures.deduplication.variants.postgres,
   });
-  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.fix)]);
+  expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.variants.postgres)]);
 });
 
 it('fails no item about clocks for a lost update of a counter', async () => {

@@ -83,6 +83,15 @@ const repeatAfterTimeout = once('110', async (context) => {
 export const writes: Readonly<Record<string, CureScenario>> = {
   'atomic-update': filesOf('lost-update'),
   'version-check': filesOf('version-never-raised'),
+  'version-check-mongodb': {
+    ...CREDITS,
+    async prepare({ mongodb }) {
+      await mongodb.db().collection('wallets').deleteMany();
+      await mongodb.db().collection('wallets').insertOne({ _id: 'ada', balance: 100, version: 1 });
+    },
+    observed: { label: BALANCE.label, read: async ({ mongodb }) => (await mongodb.db().collection('wallets').findOne())?.balance },
+    flawed: ['neverRaised'],
+  },
   'row-lock': filesOf('row-lock-outside-transaction'),
   serializable: filesOf('isolation-before-begin'),
   'advisory-lock': { ...filesOf('lock-on-another-key'), rule: 'require-lock-release', flawed: ['lockOnPool'] },
@@ -125,9 +134,26 @@ export const writes: Readonly<Record<string, CureScenario>> = {
   'version-in-store': {
     rule: 'no-wall-clock-ordering',
     flawed: ['maxInProcess'],
-    advised: ['advised'],
+    advised: ['advised', 'counter'],
     observed: { label: 'New versions', read: ({ select }) => select(`SELECT version - ${FUTURE_VERSION} FROM documents`) },
     trials: { overlap: overlap(['first'], ['first'], '2'), crash: crash(['first'], ['1', '2']) },
+  },
+  'order-by-sequence': {
+    rule: 'no-wall-clock-ordering',
+    prepare: ({ select }) => select('CREATE TABLE IF NOT EXISTS status_events (seq serial, status text, created_at timestamptz)'),
+    flawed: ['byTime'],
+    advised: ['advised'],
+    observed: { label: 'Status', read: ({ select }) => select('SELECT status FROM orders') },
+    trials: {
+      'fast clock': {
+        correct: ['shipped'],
+        async run({ a, b, record }) {
+          await a.call(['packed', 40_000]);
+          await b.call(['shipped', 0]);
+          await record();
+        },
+      },
+    },
   },
   'compare-and-set': {
     rule: 'no-lost-update',

@@ -8,6 +8,12 @@ export const retryNotes = {
     inFix: true,
     text: 'Put the key in the field that the receiver documents. If it has none, wait until the last attempt must have ended, and look up its outcome first.',
   },
+  honoured: {
+    tag: 'receiver',
+    inFix: true,
+    text: 'The receiver must support and still remember it. Otherwise look up the outcome before resending, once the attempt must have ended.',
+  },
+  remembered: { tag: 'key lifetime', inFix: true, text: 'A repeat must arrive before the receiver forgets the key.' },
   safeMethods: {
     tag: 'safe methods',
     inFix: true,
@@ -17,6 +23,10 @@ export const retryNotes = {
   rollback: {
     tag: 'event key',
     text: "If this also writes to another service, send it an idempotency key made from that id and the call's purpose: a rollback cannot undo that.",
+  },
+  session: {
+    tag: 'session',
+    text: 'MongoDB needs a replica set, and `session` on every write. Catch error 11000 outside `withTransaction()`.',
   },
   uncapped: { tag: 'no cap', inFix: true, text: 'That strategy has no cap, so lower the attempts if the last wait would be too long.' },
   repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so first make the work safe to repeat.' },

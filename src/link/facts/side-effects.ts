@@ -15,3 +15,6 @@ export type WriteGuard =
   /** Its transaction locks rows or is serializable. */
   | 'row-lock'
   | 'unknown';
+
+/** How advice can spell a write's guard: as the `Idempotency-Key` header, the `idempotencyKey` option, or in a database's language. */
+export type WriteSyntax = 'keyHeader' | 'keyOption' | 'postgres' | 'sql' | 'mongodb';

@@ -15,6 +15,7 @@ import {
   sideEffectsOfCalls,
   type ReachedEffect,
   type ReachedEffects,
+  syntaxOf,
 } from '../../models/side-effects/index.ts';
 import { isTask, redeliveredIn, workersIn } from '../messaging/index.ts';
 import { retriesOf, secondTriesIn, wrapperRetriesIn } from '../retries/index.ts';
@@ -58,6 +59,7 @@ function evidenceOf(program: Program, { runner }: Run, paid: ReachedEffect): Omi
     request: locate(ref.unit, ref.call.span),
     path: paid.hops.map(({ unit, call }) => locate(unit, call.calleeSpan)),
     providerKey: provider && paymentKeyNote(provider),
+    syntax: syntaxOf(program, paid.effect),
     retries: [...onPath, ...queueRetries(program)],
   };
 }

@@ -65,7 +65,7 @@ describe('a fence in the options of a Sequelize update', () => {
 describe('an untested increment under a lock', () => {
   it.each([
     ['version', /`version`/],
-    ['uses', /unique key/],
+    ['uses', /ON CONFLICT DO NOTHING/],
   ])('of %s gets the advice %s', async (column, advice) => {
     const code = `import { Pool } from 'pg';
       import Redlock from 'redlock';

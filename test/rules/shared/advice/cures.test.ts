@@ -5,13 +5,15 @@ import { retryCases } from '../../../../lab/faults/cases/retries.ts';
 import { cureScenarios } from '../../../../lab/hazards/cures/index.ts';
 import { sourcesOf } from '../../../../lab/hazards/cures/results.ts';
 import { suites } from '../../../../lab/restarts/suites.ts';
+import { codeLines, withCode } from '../../../../rules/shared/advice/code-lines.ts';
 import { cures, type Cure, type VariantProof } from '../../../../rules/shared/advice/cures.ts';
 import { rules } from '../../../../rules/registry.ts';
 import { expiringLockExample } from '../../../../rules/require-lock-ttl/advice.ts';
 import { findingsOf } from '../../../support/run-case.ts';
 
 const table = Object.entries<Cure>(cures).map(([id, cure]) => ({ id, ...cure, texts: [cure.fix, ...Object.values(cure.variants ?? {})] }));
-const cureWith = (text: string) => table.find(({ texts }) => texts.includes(text));
+const openings = [undefined, ...Object.values(codeLines)];
+const cureWith = (text: string) => table.find(({ texts }) => texts.some((cure) => openings.some((line) => withCode(line, cure) === text)));
 
 function hasRequiredProof({ prevents, proof }: Pick<Cure, 'prevents' | 'proof'>): boolean {
   if (proof === undefined) return prevents === undefined;

@@ -161,7 +161,7 @@ const EXAMPLES: readonly Example[] = [
     code: `${STRIPE} import { Queue, Worker } from 'bullmq'; export const fees = new Queue('fees', { defaultJobOptions: { attempts: 3 } });
       new Worker('fees', async (job) => { for (const fee of job.data.fees) await stripe.transfers.create({ amount: 5 }, { SLOT }); });`,
     wrong: '',
-    says: 'every later run must send that same key',
+    says: 'reused in every attempt and rerun',
     advised: 'idempotencyKey: fee.id',
   },
   {
@@ -213,7 +213,7 @@ const EXAMPLES: readonly Example[] = [
     code: `import axios from 'axios'; export async function pay(amount) { const key = crypto.randomUUID();
       ${retried("axios.post('https://pay.acme.dev/charges', { amount }, { SLOT })")} }`,
     wrong: '',
-    says: 'the field that the receiver documents',
+    says: "'Idempotency-Key': key",
     advised: "headers: { 'Idempotency-Key': key }",
   },
   {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { codeLines, withCode } from '../../../../rules/shared/advice/code-lines.ts';
 import { cures } from '../../../../rules/shared/advice/cures.ts';
 import { findingsOf } from '../../../support/run-case.ts';
 
@@ -36,7 +37,7 @@ describe('following the advice clears the finding', () => {
     ],
     [
       "await axios.post('https://shop.acme.dev/orders', body);",
-      cures.permanentClaim.variants.first,
+      withCode(codeLines.keyHeader, cures.permanentClaim.variants.unlessKeyed),
       "await axios.post('https://shop.acme.dev/orders', body, { headers: { 'Idempotency-Key': id } });",
     ],
     [
@@ -51,7 +52,7 @@ describe('following the advice clears the finding', () => {
     ],
     [
       ADD,
-      cures.deduplication.fix,
+      cures.deduplication.variants.postgres,
       `const client = await pool.connect(); await client.query('BEGIN');
       try { ${(CLAIM + ADD).replaceAll('pool.', 'client.')} } finally { await client.query('COMMIT'); client.release(); }`,
     ],
@@ -73,7 +74,7 @@ describe('following the advice clears the finding', () => {
       'no-wall-clock-ordering',
       "await pool.query('UPDATE orders SET version = SLOT]);",
       ["$2 WHERE id = $1', [id, Date.now()", "version + 1 WHERE id = $1', [id"],
-      `${cures.storeVersion.variants.increment} Start the counter above the times already in use.`,
+      `${withCode(codeLines.counter, cures.storeVersion.variants.increment)} Start the counter above the times already in use.`,
     ],
     [
       'no-wall-clock-lease',

@@ -1,0 +1,68 @@
+import { assert, expect, it } from 'vitest';
+import { cureScenarios } from '../../../../lab/hazards/cures/index.ts';
+import { sourcesOf } from '../../../../lab/hazards/cures/results.ts';
+import { codeLines } from '../../../../rules/shared/advice/code-lines.ts';
+import { findingsOf } from '../../../support/run-case.ts';
+
+it.each(Object.entries(codeLines))('%s is in the code that passed its scenario', (_, { text, scenario: id }) => {
+  const scenario = cureScenarios[id];
+  const code = text.split('`')[1];
+  assert(scenario && code !== undefined);
+  const declarations = [...sourcesOf(id, scenario.advised).values()].flatMap((file) => file.split(/\n\n(?=\S)/));
+  const passed = declarations.filter((one) => !scenario.flawed.some((name) => one.includes(`function ${name}(`)));
+  expect(passed.join('\n')).toMatch(new RegExp(code.replaceAll(/[$()*+.?[\]{|}]/g, '\\$&').replaceAll('…', '.+')));
+});
+
+async function fixesOf(code: string, rule = 'require-idempotency-key') {
+  const text = `import axios from 'axios'; import pRetry from 'p-retry'; import Stripe from 'stripe'; import { Pool } from 'pg';
+    import mysql from 'mysql2/promise'; import { MongoClient } from 'mongodb'; import Redlock from 'redlock';
+    import cron from 'node-cron'; import { Worker } from 'bullmq';
+    const stripe = new Stripe('k'); const pool = new Pool(); const my = mysql.createPool({}); const redlock = new Redlock([]);
+    const wallets = new MongoClient('').db().collection('wallets'); ${code}`;
+  return (await findingsOf(new Map([['service.ts', text]]), { rules: [rule] })).map(({ fix = '' }) => fix);
+}
+const retried = (call: string) => fixesOf(`export const run = (key, amount) => pRetry(() => ${call}, { retries: 3 });`);
+
+it.each([
+  "fetch('https://pay.acme.dev/charges', { method: 'POST', body: JSON.stringify({ amount }), headers: { SLOT } })",
+  "axios.post('https://api.stripe.com/v1/charges', { amount }, { headers: { SLOT } })",
+  'stripe.charges.create({ amount }, SLOT)',
+])('the printed code clears the finding on %s', async (call) => {
+  const [fix] = await retried(call.replace('SLOT', ''));
+  assert(fix !== undefined);
+  expect(fix).not.toContain('period');
+  expect(await retried(call.replace('SLOT', fix.split('`')[1] ?? ''))).toEqual([]);
+});
+
+it.each([
+  ["axios.post('https://api.paystack.co/transfer', { amount })", 'Idempotency-Key'],
+  ["my.query('UPDATE wallets SET balance = balance + ?', [amount])", 'ON CONFLICT'],
+])('%s is not told to use %s, which does not work there', async (call, code) => {
+  expect(await retried(call)).toEqual([expect.not.stringContaining(code)]);
+});
+
+it('the printed MongoDB update clears the finding on a lock', async () => {
+  const locked = (write: string) =>
+    fixesOf(
+      `export async function credit(_id) { const lock = await redlock.acquire([_id], 5000);
+        try { const { balance, version } = await wallets.findOne({ _id }); await wallets.${write.replace('…', 'balance: balance + 1')}; }
+        finally { await lock.release(); } }`,
+      'require-fencing',
+    );
+  const code = (await locked('updateOne({ _id }, { $set: { … } })'))[0]?.split('`')[1] ?? '';
+  expect(code).toContain('$inc');
+  expect(await locked(code)).toEqual([]);
+});
+
+it.each([
+  ["cron.schedule('0 * * * *', pay)", true],
+  ["new Worker('payouts', pay)", false],
+])('the fix for %s speaks of a period: %s', async (runner, expected) => {
+  const fixes = await fixesOf(`${runner}; async function pay() {
+    const { rows } = await pool.query('SELECT id, amount FROM payouts WHERE NOT paid');
+    for (const { id, amount } of rows) {
+      await stripe.transfers.create({ amount });
+      await pool.query('UPDATE payouts SET paid = true WHERE id = $1', [id]);
+    } }`);
+  expect(fixes.map((fix) => [fix.startsWith(codeLines.keyOption.text), fix.includes('period')])).toEqual([[true, expected]]);
+});
