@@ -1,0 +1,184 @@
+/** Messages and requests that are lost or repeated. */
+import type { Cure } from './cure.ts';
+
+export const deliveryCures = {
+  outbox: {
+    fix: 'Send it after the commit. If it must not be lost, write it to an outbox table in the transaction, and let a job send it until that succeeds, perhaps twice.',
+    variants: {
+      publish: 'Publish it from an outbox table written in the same transaction.',
+      d1: 'Publish it from an outbox table written in the same atomic batch.',
+    },
+    condition:
+      'A relay publishes each row before it removes it, and the receiver deduplicates. The relay delays a row that fails, and sets aside one that is always refused.',
+    prevents: 'lost',
+    proof: { scenarios: ['outbox'] },
+  },
+  idempotencyKey: {
+    fix: 'Send an idempotency key that names this one payment or message. Every attempt and every later run must send that same key, before the receiver forgets it.',
+    variants: {
+      sameKey: 'Give each operation its own key, reused in every attempt and rerun.',
+      documented: 'Use the key field that the receiver documents.',
+      payment:
+        'Before paying, save a random key in a unique row for this one payment, and send that key. If the row exists, ask the provider what happened before you send again. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+      scheduledPayment:
+        'Before paying, save a random key in a unique row for this debt and its stored period, not the current date, and send that key. If the row exists, ask the provider what happened before you send again. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+      withoutTime:
+        'Replace the time with an id of this one operation that a repeat brings again: one that the caller creates once and resends, or that of the event or saved request. Use a new id for each further refund or purchase, and after a definite decline, which a timeout or a 5xx is not. Do not just delete the time, or make a random id here. The receiver must remember the key for as long as repeats can arrive.',
+      smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',
+      inOptions: "Pass the key in the call's options argument.",
+      inHeaders: "Pass the key in the `headers` of the request's options.",
+      step: "Give it its own `step.run()`, with an idempotency key made from the event's id, the step and its item.",
+    },
+    condition:
+      'The receiver deduplicates on the key for as long as repeats can arrive. Each operation, such as each partial refund, has its own key. The default id of a Bull or BullMQ job is not unique across queues, and SMTP has no key.',
+    prevents: 'repeated',
+    proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
+    variantProofs: {
+      fix: { lab: 'hazards', ids: ['key-for-period'] },
+      sameKey: { lab: 'hazards', ids: ['keyed-retry', 'key-from-operation'] },
+      payment: { lab: 'hazards', ids: ['job-payment'] },
+      scheduledPayment: { lab: 'hazards', ids: ['job-payment'] },
+      withoutTime: { lab: 'hazards', ids: ['key-from-operation'] },
+    },
+  },
+  deduplication: {
+    fix: "In one transaction with the write, insert a unique key for what must happen once, such as this payment's credit or this refund. On a conflict of that key only, skip the write and report success.",
+    variants: {
+      postgres:
+        "Run `INSERT INTO operations (id) VALUES ($1) ON CONFLICT DO NOTHING` in one transaction with the write. The unique `id` names what must happen once, such as this payment's credit. If nothing is inserted, skip the write and report success.",
+    },
+    condition:
+      'The id and the effect commit together. A rollback does not undo a call to another service, so that service must deduplicate too.',
+    prevents: 'repeated',
+    proof: { scenarios: ['deduplication', 'webhook-key', 'payment-postgres', 'payment-mongodb'] },
+    variantProofs: { postgres: { lab: 'hazards', ids: ['deduplication', 'retried-transaction'] } },
+  },
+  claim: {
+    fix: 'Repeat the check in the filter of the update, and stop if no row changed.',
+    variants: {
+      job: 'Filter the update by the waiting status, and skip the row if nothing changed.',
+      method: 'Write first with `{advised}`, not `{used}`, filtered by id and the tested condition, and stop if nothing matched.',
+      kv: 'Keep the record in a Durable Object, since KV has no conditional write.',
+      script: 'Test and write in one atomic step (a Lua script in Redis), and stop if it refuses.',
+      limit: "Repeat the limit in the update's filter, and stop if no row changed.",
+      status: 'Update first, filtered by the expected `{field}`, and stop if no row changed.',
+      d1Transaction: 'In one atomic batch, make both writes conditional on the expected `{field}`, and change `{field}` last.',
+      dynamodbLimit: 'Make the update conditional on the limit, and stop if it is refused.',
+      dynamodbPayment: 'Update first, conditional on the expected `{field}`, and stop if it is refused.',
+      dynamodbTransaction: 'Send both writes in one transaction, conditional on the expected `{field}`.',
+      supabasePayment: 'Update first, filtered by the expected `{field}`. Ask for the changed rows, and stop if none comes back.',
+      supabaseLimit: "In one `rpc()` function, change `{field}` with the limit in the update's filter, and stop if no row changed.",
+      supabaseTransaction:
+        'In one `rpc()` function, filter the update by the expected `{field}`, and move the value only if a row changed.',
+    },
+    condition:
+      'The update changes the value that it tests. If the work is outside the transaction, a recovery job repeats unfinished claims with the same key.',
+    prevents: 'repeated',
+    proof: { scenarios: ['claim-before-acting'] },
+    variantProofs: {
+      script: { lab: 'hazards', ids: ['script-claim'] },
+      supabaseLimit: { lab: 'hazards', ids: ['function-claim'] },
+      supabaseTransaction: { lab: 'hazards', ids: ['function-claim'] },
+    },
+  },
+  permanentClaim: {
+    fix: 'Delete the claim only when the work certainly did not happen.',
+    variants: {
+      unlessKeyed:
+        "Both holders must send the same key, such as the operation's id. If the receiver does not support it, and a duplicate is worse than a loss, first insert that id under a unique key, and stop if it exists.",
+      first:
+        "Use the receiver's idempotency key if it has one. Otherwise, if a duplicate is worse than a loss, first insert the operation's id under a unique key, and stop if it exists.",
+    },
+    condition: 'The work may run at most once: a crash after the claim loses it. A timeout does not show that the work did not happen.',
+    prevents: 'repeated',
+    proof: { scenarios: ['permanent-claim'] },
+  },
+  scheduleClaim: {
+    fix: "In the work's transaction, first insert a unique row for the period, and stop if it exists.",
+    condition:
+      'All the work is in that transaction. A claim that commits first loses the run after a crash. For mail and other remote work, write an outbox row with the claim.',
+    prevents: 'repeated',
+    proof: { scenarios: ['cron-claim'] },
+  },
+  refundOnDecline: {
+    fix: 'Refund only when the provider says that it declined. Otherwise keep the debit as pending, and have a job look it up by a reference that you stored before sending. Refund "not found" only once the request can no longer arrive.',
+    condition: 'The debit commits with its pending row, and the refund with the change of that row, so that two jobs cannot both refund.',
+    prevents: 'lost',
+    proof: { scenarios: ['lost-reply'] },
+  },
+  confirmCancellation: {
+    fix: 'On failure, read the subscription and go on only if it has ended. Or store its id, in one transaction with the write, for a job that cancels it in that way. Do not only rethrow: a second cancellation can be refused, and then no retry succeeds.',
+    condition: 'The job keeps the id until the subscription has ended. Where it is to end with its period, test that this is scheduled.',
+    prevents: 'lost',
+    proof: { scenarios: ['failed-cancellation'] },
+  },
+  markWithWork: {
+    fix: 'Replace this mark with a unique row, inserted in the transaction of the work. If they cannot share one, make the work safe to repeat and mark it last. Report failures to the sender.',
+    condition: 'The old mark is gone. Deleting it after a failure is no cure: that repeats work which was half done, and misses a crash.',
+    prevents: 'lost',
+    proof: { scenarios: ['marks'] },
+  },
+  lateAcknowledgement: {
+    fix: 'Acknowledge only after the work succeeds, and report failures to the broker.',
+    variants: {
+      setting: 'Use `{setting}`, and acknowledge after the work succeeds.',
+      reorder: 'Acknowledge only after that call succeeds.',
+      awaited: 'Await that call in the handler.',
+      storeFirst: 'Put the event in a durable queue before answering, and let a worker retry the work.',
+      webhook:
+        'Make the work safe to repeat, for example with a unique key for each credit or refund, inserted in the same transaction. Then answer 5xx when a retry could succeed.',
+    },
+    condition: 'The work is safe to repeat, because a crash before the acknowledgement delivers the message again.',
+    prevents: 'lost',
+    proof: {
+      whyNotRun: 'Redelivery is up to the broker, and the hazard scenarios have none. `lab acks` measures what acknowledges a message.',
+    },
+  },
+  failMessage: {
+    fix: 'Report a failure so that the message is delivered again, a limited number of times.',
+    variants: {
+      rethrow: 'Rethrow unexpected errors.',
+    },
+    condition: 'The work is safe to repeat, and someone replays the messages that were given up.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'The hazard scenarios have no broker. `lab acks` runs a throw and the advised handler.' },
+  },
+  awaitSend: {
+    fix: 'Handle its failure with `.catch()`. If the caller must know, await it with a timeout, after any commit.',
+    variants: {
+      inForEach: 'Await every call, with `for...of` or `Promise.allSettled`, and handle each failure so that the rest are still sent.',
+      cannotWait: 'Handle its failure with `.catch()`, since nothing can wait here.',
+      beforeReturn: 'Await it before answering. If it must run later, or the answer cannot wait, put it in a queue.',
+      keepAlive: 'Before answering, pass its promise to {keepAlive}.',
+      flush: "Flush the logs once for each request, through the platform's `waitUntil()` or before answering, with a timeout.",
+    },
+    condition: 'The caller repeats a request that failed.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'Awaiting reports a failed send, but does not survive a crash. That takes an outbox.' },
+  },
+  itemFailures: {
+    fix: 'Enable ReportBatchItemFailures on the event source.',
+    condition: 'The handler returns the id of every failed message.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It needs AWS Lambda.' },
+  },
+  deadLetters: {
+    fix: 'Limit deliveries and move failures to a dead-letter queue.',
+    condition:
+      'Someone monitors the queue and replays its messages. An existing RabbitMQ queue needs a policy: declaring it with new arguments fails with 406.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It is a setting of the deployed broker.' },
+  },
+  durableBroker: {
+    fix: 'Store messages on a persistent volume.',
+    condition: 'The queues are durable and the messages persistent. RabbitMQ also needs a fixed host name, which names its data folder.',
+    prevents: 'lost',
+    proof: { whyNotRun: 'It needs the deployed broker and its volume.' },
+  },
+  visibilityTimeout: {
+    fix: "Set the visibility timeout to several times the handler's limit.",
+    condition: 'The work is still safe to repeat: this only makes repeats rarer.',
+    prevents: 'repeated',
+    proof: { whyNotRun: 'It needs Amazon SQS.' },
+  },
+} satisfies Record<string, Cure>;
