@@ -33,7 +33,7 @@ export default defineRule<object, MessageId>({
     givesUp: {
       what: 'This `{what}` client is set to stop reconnecting.',
       why: 'Once it has given up, the process stays up, but this client no longer works.',
-      fix: 'Let `{strategy}` reconnect without limit; or exit when it gives up, if a supervisor restarts the process.',
+      fix: variants.givesUp,
     },
     borrowed: {
       what: "The `'error'` listener of this pool does not hear the clients that it lends.",
