@@ -13,6 +13,12 @@ export const CANCELLING_REQUEST = heuristic(
   ["post('/subscription/disable')", 'fetch(url)'],
   ['post(slackUrl)'],
 );
+/** The text of a request whose address shows that it cancels. */
+export const CANCELLING_ADDRESS = heuristic(/^[\w.]+\(\s*`\S*\/subscriptions\/[^/]+\/cancel`/, ['f(`/subscriptions/1/cancel`)'], ['f(a)']);
+/** A callee that throws or ends the process. */
+export const NEVER_RETURNS = heuristic(/^(?:redirect|notFound|process\.exit|\w+\.throw)$/, ['ctx.throw'], ['res.redirect']);
+/** A table that may hold the subscription. */
+export const SUBSCRIBER_TABLE = heuristic(/subscri|billing|user|account|customer|member|profile|org|team|workspace/i, ['users'], ['cart']);
 /** A callee that removes whoever has the subscription. */
 export const REMOVES_SUBSCRIBER = heuristic(
   /(?:delete|remove)(?:user|account|org|organi[sz]ation|team|workspace)(?:ById|Account|Data)?$|(?:user|account)s?(?:repo|repository|service)?\.(?:delete|destroy)$/i,
@@ -28,7 +34,7 @@ export const ENDED_COLUMN = heuristic(
   ['cancelPending'],
 );
 /** Holds the id of a subscription. */
-export const SUBSCRIPTION_ID = heuristic(/subscription_?id$/i, ['stripeSubscriptionId'], ['userId']);
+export const SUBSCRIPTION_ID = heuristic(/subscription_?(?:id|code)$/i, ['stripeSubscriptionId'], ['userId']);
 /** A table of work for a job. */
 export const PENDING_WORK_TABLE = heuristic(/outbox|pending|(?:job|cancell?ation)s?$/i, ['pendingCancellation'], ['cancellationSurvey']);
 /** Says that the work is meant to go on after a failure. */

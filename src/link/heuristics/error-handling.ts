@@ -101,3 +101,9 @@ export const SIGNALS_FAILURE = heuristic(
 );
 /** A collection or counter of what failed. */
 export const FAILURE_LIST = heuristic(/fail|error|missing|skipped|rejected|warning|problem/i, ['failedIds', 'missing'], ['results']);
+/** Takes an error, and is not named for building one. */
+export const TAKES_ERROR = heuristic(
+  /^(?!create|make|build|new|wrap|format|http|(?:to|as)[A-Z])[a-z_]\w*Error$/,
+  ['sendError'],
+  ['toError'],
+);

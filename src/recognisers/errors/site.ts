@@ -8,6 +8,7 @@ import { mayBeIntended } from './exemptions/intended.ts';
 import { followsLoggedAttempt, isLoggedByInterceptor, isReportedByLaterTest } from './exemptions/reported-elsewhere.ts';
 import type { Handler, Outcome } from './handler.ts';
 import { classifyHandler } from './outcome/classify.ts';
+import { looksLikeCleanup } from './outcome/cleanup.ts';
 import { outcomeIfIneffective } from './outcome/ineffective.ts';
 import { isCalledOnlyOnFailure } from './outcome/position.ts';
 import { isCacheCall } from './propagation/calls.ts';
@@ -41,6 +42,7 @@ export function sitesOfHandler(
       ...outcome,
       ...(guarded && { guarded: calleeText(handler.unit, guarded) }),
       ...(isSwallowed && isInLogger(program, handler) && { inLogger: true }),
+      ...(isSwallowed && looksLikeCleanup(program, withLocalCode(handler)) && { looksLikeCleanup: true }),
     },
   ];
 }

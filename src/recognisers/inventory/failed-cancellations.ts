@@ -2,10 +2,10 @@
 import { factsOf } from '../../link/callgraph/index.ts';
 import { flowsFrom, Mentions } from '../../link/dataflow/index.ts';
 import { BILLING_TEXT, CANCELLATION_TEXT, CANCELLING_REQUEST, CANCELS_SUBSCRIPTION } from '../../link/heuristics/index.ts';
-import { DISPOSABLE_DATA, ENDED_COLUMN } from '../../link/heuristics/index.ts';
+import { CANCELLING_ADDRESS, DISPOSABLE_DATA, ENDED_COLUMN, NEVER_RETURNS, SUBSCRIBER_TABLE } from '../../link/heuristics/index.ts';
 import { GOING_ON_COMMENT, PENDING_WORK_TABLE, REMOVES_SUBSCRIBER, SUBSCRIPTION_ID, UNBILLED_STATE } from '../../link/heuristics/index.ts';
 import { argumentIds, callsWithin, chainOf, conditionsKnownAt, CONTENTS, equalitiesOf, functionLiteral } from '../../link/ir/index.ts';
-import { isInCatchOrFinally, isSameSyntax, nearestFunctionName } from '../../link/ir/index.ts';
+import { isInCatchOrFinally, isSameSyntax, literalProperties, nearestFunctionName } from '../../link/ir/index.ts';
 import type { Atom, CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import type { FailedCancellation } from '../../link/program-facts.ts';
 import { defineQuery, sitesAt } from '../../link/query/index.ts';
@@ -47,15 +47,24 @@ function hasText(program: Program, { path }: FileUnit, pattern: Pick<RegExp, 'te
 /** With `isRequest`, a caller has shown that the HTTP request of this helper cancels. */
 function pathsFrom(program: Program, ref: CallRef, isRequest: boolean, depth: number): readonly Path[] {
   const { unit, call } = ref;
-  if (call.construct || isInCatchOrFinally(ref)) return [];
+  if (call.construct || (isInCatchOrFinally(ref) && !repeatsCancellation(program, ref))) return [];
   if (cancellationAt(program, ref) !== undefined) return [[ref]];
   const isNamed = CANCELS_SUBSCRIPTION.test(nearestFunctionName(unit, call.function) ?? '');
-  const cancels = isRequest || (isNamed && CANCELLING_REQUEST.test(textOfFile(program, unit.path)?.slice(...call.span) ?? ''));
+  const text = textOfFile(program, unit.path)?.slice(...call.span) ?? '';
+  const cancels = isRequest || (isNamed ? CANCELLING_REQUEST : CANCELLING_ADDRESS).test(text);
   if (cancels && sideEffectsAt(program, ref).some(({ callee, operation }) => callee.library.category === 'http' && operation !== 'read'))
     return [[ref]];
   if (depth >= MAX_HOPS) return [];
   const inner = callees(program, ref).flatMap((one) => (one.is === 'function' ? pathsIn(program, one.fn, cancels, depth + 1) : []));
   return inner.map((path) => [ref, ...path]);
+}
+
+/** An earlier call of the function cancels the same subscription. Only the last attempt is judged. */
+function repeatsCancellation(program: Program, { unit, call }: CallRef, among?: readonly CallEvent[]): boolean {
+  const cancels = (one: CallEvent): boolean => cancellationAt(program, { unit, call: one }) !== undefined;
+  const isEarlier = (one: CallEvent): boolean =>
+    one.span[1] < call.span[0] && isSameSyntax(unit, argumentIds(one)[0], argumentIds(call)[0]);
+  return cancels(call) && (among ?? callsWithin(unit, call.function)).some((one) => isEarlier(one) && cancels(one));
 }
 
 /** One path to each cancellation. It recurses only with a greater `depth`, so a cycle ends at the limit. */
@@ -76,23 +85,26 @@ function sitesOf(program: Program, path: Path): readonly FailedCancellation[] {
   const own = callsWithin(unit, host);
   const { resolvesWithError = false } = cancellationAt(program, path.at(-1) ?? site) ?? {};
   return followOutages(program, path, host, resolvesWithError).flatMap((flow) => {
-    const later = callsDespite(program, unit, own, flow).filter((call) => !excludeEachOther(unit, site.call, call));
+    const later = callsDespite(program, site, own, flow).filter((call) => !excludeEachOther(unit, site.call, call));
     const forgetting = later.filter((call) => forgets(program, { unit, call }, site));
-    const write = forgetting.find((call) => CANCELLATION_TEXT.test(calleeText(unit, call))) ?? forgetting.at(-1);
-    if (write === undefined || !flow.isAwaited || isTakenUp(program, flow) || leavesToJob(program, site, own)) return [];
+    const write = forgetting.findLast((call) => CANCELLATION_TEXT.test(calleeText(unit, call))) ?? forgetting.at(-1);
+    if (write === undefined || !flow.isAwaited || isTakenUp(program, flow, site) || leavesToJob(program, site, own)) return [];
     const handlerEnds = flow.handlers.filter((one) => one.unit === unit).map(({ span, callbackSpan = span }) => callbackSpan[1]);
     return { ...namedCall(site), handlerEnds, write: at({ unit, call: write }), isMeant: isMeant(program, flow, site) };
   });
 }
 
 /** The function's calls that run after the failure without depending on it, also in a callback such as a transaction's. */
-function callsDespite(program: Program, unit: FileUnit, own: readonly CallEvent[], { steps }: FailureFlow): readonly CallEvent[] {
+function callsDespite(program: Program, site: CallRef, own: readonly CallEvent[], { steps }: FailureFlow): readonly CallEvent[] {
+  const { unit } = site;
   const certain = new Set(steps.filter(({ isCertain }) => isCertain).map(({ node }) => node));
   const reactions = new Set(steps.filter(({ isReaction }) => isReaction).map(({ node }) => node));
   const inCallbacks = (call: CallEvent): readonly CallEvent[] =>
     argumentIds(call).flatMap((id) => functionLiteral(unit, id)?.body.filter((node) => node.kind === 'call') ?? []);
   return own
-    .filter((call) => certain.has(call) && !chainOf(program, unit, call).some((link) => reactions.has(link)))
+    .filter(
+      (call) => certain.has(call) && (clearsId({ unit, call }, site) || !chainOf(program, unit, call).some((link) => reactions.has(link))),
+    )
     .flatMap((call) => [call, ...inCallbacks(call).filter((inner) => conditionsKnownAt(unit, inner).length === 0)]);
 }
 
@@ -112,16 +124,33 @@ function writesOf(program: Program, { unit, call }: CallRef): readonly Step[] {
   return stepsOf(program, unit, new Set([call])).filter((step) => writes(step.effect) && stakeOf(program, step).kind !== 'incidental');
 }
 
+/** The call is given `subscriptionId: null`, and keeps the id in no other field. Even in a handler, that takes nothing up. */
+function clearsId({ unit, call }: CallRef, site: CallRef): boolean {
+  const given = unit === site.unit ? argumentIds(call).flatMap((id) => literalProperties(unit, id)) : [];
+  const fields = given.flatMap((one) => (one.key === 'where' ? [] : [one, ...literalProperties(unit, one.value)]));
+  const isCleared = fields.some(({ key, value }) => {
+    const stored = unit.value(value);
+    return SUBSCRIPTION_ID.test(key) && stored?.kind === 'constant' && stored.value === null;
+  });
+  return (
+    isCleared &&
+    !fields.some(({ value }) => SUBSCRIPTION_ID.test(valueName(unit, value)) || isSameSyntax(unit, value, argumentIds(site.call)[0]))
+  );
+}
+
 function forgets(program: Program, ref: CallRef, site: CallRef): boolean {
   const { unit, call } = ref;
   if (call.used !== 'dropped' && REMOVES_SUBSCRIBER.test(calleeText(unit, call))) return true;
   if (argumentIds(call).some((id) => functionLiteral(unit, id) !== undefined)) return false;
+  const batch = unit.methodName(call) === 'batch' ? textOfFile(program, unit.path)?.slice(...call.span) : undefined;
+  if (batch?.match(/DELETE FROM \w+/gi)?.some((sql) => SUBSCRIBER_TABLE.test(sql) && !DISPOSABLE_DATA.test(sql))) return true;
   const stored = writesOf(program, ref).filter((step) => isStoreWrite(step) && step.effect.callee.library.category !== 'cache');
-  return stored.length > 0 && stored.every(({ effect }) => endsRecord(effect, site));
+  return stored.length > 0 && (clearsId(ref, site) || stored.every(({ effect }) => endsRecord(effect, site)));
 }
 
 function endsRecord(effect: SideEffect, { unit, call }: CallRef): boolean {
-  if (effect.operation === 'insert') return false;
+  const isOtherData = effect.callee.name.endsWith('Many') && !SUBSCRIBER_TABLE.test(tableNameOf(effect) ?? '');
+  if (effect.operation === 'insert' || isOtherData) return false;
   if (effect.operation === 'delete') return !DISPOSABLE_DATA.test(tableNameOf(effect) ?? '');
   const storedId = argumentIds(call).find((id) => unit.value(id)?.kind === 'member' && SUBSCRIPTION_ID.test(valueName(unit, id)));
   const isBeside = effect.ref.unit === unit && effect.ref.call.function === call.function;
@@ -135,12 +164,14 @@ function endsRecord(effect: SideEffect, { unit, call }: CallRef): boolean {
 }
 
 /** The failure is stored, queued or given to unread code; or the provider is asked again, or deletes the whole customer. */
-function isTakenUp(program: Program, { steps, undecided }: FailureFlow): boolean {
-  return steps.some(({ unit, node: call, isReaction }) => {
+function isTakenUp(program: Program, { steps, undecided }: FailureFlow, site: CallRef): boolean {
+  return steps.some(({ unit, node: call, isReaction, isOptional }) => {
     if (call.kind !== 'call') return false;
     const ref = { unit, call };
     const isUnread = call.used === 'awaited' && call.arguments.length > 0 && !['function', 'operation'].includes(calleeOf(program, ref).is);
-    if (isReaction && (isUnread || writesOf(program, ref).length > 0)) return true;
+    if (isReaction && NEVER_RETURNS.test(calleeText(unit, call))) return true;
+    if (isReaction && !clearsId(ref, site) && (isUnread || writesOf(program, ref).length > 0)) return true;
+    if (!isOptional && unit === site.unit && repeatsCancellation(program, ref, [site.call])) return true;
     if (
       pathsFrom(program, ref, false, 0)
         .flat()
@@ -151,7 +182,8 @@ function isTakenUp(program: Program, { steps, undecided }: FailureFlow): boolean
     const isTested = undecided.some(
       (test) => test.unit === unit && result.in(test.region.kind === 'branch' ? test.region.test : test.region.subject),
     );
-    const asksProvider = (step: Step): boolean => step.effect.operation === 'read' && !isStoreWrite(step);
+    const asksProvider = ({ effect: { operation, callee } }: Step): boolean =>
+      operation === 'read' && ['vendor', 'http'].includes(callee.library.category) && callee.library.postgrest === undefined;
     return isTested && stepsOf(program, unit, new Set([call])).some(asksProvider);
   });
 }

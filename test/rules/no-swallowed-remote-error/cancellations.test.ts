@@ -32,6 +32,8 @@ const found = async (body: string, helpers?: string) =>
   (await judgedBy(RULE, service(body, helpers))).findings.map(({ messageId, severity }) => `${messageId} ${severity}`);
 const HIGH = ['stillBilled high'];
 const atPeriodEnd = (flag: boolean) => tried('', `await stripe.subscriptions.update(id, { cancel_at_period_end: ${flag} })`);
+const posted = (action: string) => tried('', `await fetch(\`https://pay.example/subscriptions/\${id}/${action}\`, { method: 'POST' })`);
+const batch = (table: string) => `await req.DB.batch([req.DB.prepare('DELETE FROM ${table} WHERE id = ?').bind(id)]);`;
 const inTransaction = (body: string) => `await db.$transaction(async (db) => { ${body} });`;
 
 it.each([
@@ -72,6 +74,21 @@ it.each([
     `await Promise.allSettled(club.all.map(async (club) => ${CANCEL})); ${DELETE}`,
     `await Promise.all(club.all.map(async (club) => ${CANCEL})); ${DELETE}`,
   ],
+  ['a redirect that throws', tried("res.redirect('/');") + DELETE, tried("redirect('/');") + DELETE],
+  ['an exit', tried() + DELETE, tried('process.exit(1);') + DELETE],
+  ['a thrown status', tried() + DELETE, tried('req.throw(502);') + DELETE],
+  ['other rows', `${tried()} await db.subscription.deleteMany({});`, `${tried()} await db.cartItem.deleteMany({});`],
+  ['a second attempt', tried() + tried() + DELETE, `${tried()} ${CANCEL}; ${DELETE}`],
+  ['an attempt in the handler', tried(tried()) + DELETE, tried(CANCEL) + DELETE],
+  ['a moved id', tried(update('subscriptionId: null')), tried(update('subscriptionId: null, toEnd: club.subscriptionId'))],
+  ['a confirmed end', tried(READ + update('subscriptionCode: null')), tried(CONFIRM + update('subscriptionCode: null'))],
+  [
+    'a missing subscription',
+    tried(update('subscriptionId: null')),
+    tried(`if (error.code === 'resource_missing') ${update('subscriptionId: null')}`),
+  ],
+  ['another address', posted('cancel') + DELETE, posted('resume') + DELETE],
+  ['a batch of other rows', tried() + batch('users'), tried() + batch('user_sessions')],
 ])('tells the bug from %s', async (_, wrong, right) => {
   expect([await found(wrong), await found(right)]).toEqual([HIGH, []]);
 });
@@ -86,8 +103,23 @@ it.each([
   [`${CANCEL}.catch(() => {});`, ['dropped medium']],
   [tried('', `if (type) ${CANCEL}; else ${CANCEL}`) + DELETE, HIGH],
   [tried('', 'await req.stripe?.subscriptions.cancel(id)') + DELETE, HIGH],
+  [`try { await stripe.subscriptions.update(id, { cancel_at_period_end: true }); } catch {} ${DELETE}`, [...HIGH, 'dropped medium']],
 ])('%s gives %j', async (body, expected) => {
   expect(await found(body)).toEqual(expected);
+});
+
+it('does not take a list of files for a question to the provider', async () => {
+  const body = `${tried()} const { data } = await files.storage.from('a').list(id); if (data) console.log(data); ${DELETE}`;
+  expect(await found(body, "import { createClient } from '@supabase/supabase-js'; const files = createClient('', '');")).toEqual(HIGH);
+});
+
+it.each([
+  ['createError', ['dropped medium']],
+  ['JSON.stringify', ['dropped medium']],
+  ['sendError', []],
+])('a handler that only calls %s gives %j', async (callee, expected) => {
+  const helper = `async function join(id) { try { await db.club.create({ data: { id } }); } catch (error) { ${callee}(error); } }`;
+  expect(await found('await join(id);', helper)).toEqual(expected);
 });
 
 const REQUEST = "const reply = await fetch(`https://api.paypal.com/v1/billing/subscriptions/${id}/cancel`, { method: 'POST' });";

@@ -24,7 +24,10 @@ import { checkedCallsAfter, isInsideAnotherHandler } from './position.ts';
 import { isIgnoredByAllCallers } from './unused-results.ts';
 
 export function isCleanup(program: Program, handler: Handler): boolean {
-  if (handler.remoteCalls.some(({ ref }) => cancellationAt(program, ref) !== undefined)) return false;
+  return handler.remoteCalls.every(({ ref }) => cancellationAt(program, ref) === undefined) && looksLikeCleanup(program, handler);
+}
+
+export function looksLikeCleanup(program: Program, handler: Handler): boolean {
   return (
     removesBeforeRecreating(program, handler) ||
     guardsOnlyCleanupCalls(program, handler) ||

@@ -1,5 +1,5 @@
 /** Recognises a handler that uses or rethrows its error, although no other code learns of the failure. */
-import { ERROR_REPORTER, ONLY_FORMATS } from '../../../link/heuristics/index.ts';
+import { ERROR_REPORTER, ONLY_FORMATS, TAKES_ERROR } from '../../../link/heuristics/index.ts';
 import { contains, containsThrow } from '../../../link/ir/index.ts';
 import { calleeText, type Program } from '../../../link/values/index.ts';
 import { followFailure } from '../flow/follow.ts';
@@ -31,7 +31,7 @@ function flowEndingIn(program: Program, { unit, fn, block: [first], guardedCalls
 function hasEffect({ unit, node, isReaction, isFollowed }: FailureStep): boolean {
   if (!isReaction || isFollowed) return false;
   if (node.kind !== 'call') return node.kind !== 'return';
-  // `sendError(error)` is named like `toError(error)`, but nothing reads its result.
-  const isCalledForItsEffect = !node.construct && (node.used === 'dropped' || node.used === 'awaited');
+  // Nothing reads the result of `sendError(error)`. An unread `createError(error)` only lacks its `throw`.
+  const isCalledForItsEffect = TAKES_ERROR.test(unit.callName(node)) && (node.used === 'dropped' || node.used === 'awaited');
   return isCalledForItsEffect || ERROR_REPORTER.test(unit.callName(node)) || !ONLY_FORMATS.test(calleeText(unit, node));
 }
