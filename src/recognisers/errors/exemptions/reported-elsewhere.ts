@@ -68,8 +68,10 @@ export function allCallersFailOn(program: Program, handler: Handler, fallback: s
 function reportsEmptyReply(program: Program, { unit, call }: CallRef): boolean {
   const state = new FailureState(unit);
   for (const result of valuesHoldingResult(unit, call)) state.set(result, EMPTY_REPLY);
-  return nodesIn(functionBody(unit, call.function)).some((node) => {
-    if (node.kind !== 'branch' || node.form !== 'if') return false;
+  const nodes = nodesIn(functionBody(unit, call.function));
+  const optional = nodes.flatMap((node) => (node.kind === 'branch' ? [nodesIn(node.then)] : [])).filter((arm) => !arm.includes(call));
+  return nodes.some((node) => {
+    if (node.kind !== 'branch' || node.form !== 'if' || optional.some((arm) => arm.includes(node))) return false;
     const truth = truthOf(state.valueOf(node.test));
     const readsField = flowsFrom(unit, node.test, { edges: EXPRESSION, matches: (_, id) => state.carriedBy(id) === UNDEFINED }).found;
     return readsField && truth !== undefined && alwaysReports(program, unit, truth ? node.then : node.else, reportsAnyFailure);
