@@ -38,10 +38,12 @@ export function secondTriesIn(program: Program, unit: FileUnit): readonly RetryC
 
 /** A call that follows other work in the `try` is a clean-up, which the `catch` makes up for. */
 function repeatsOnlyStep(program: Program, unit: FileUnit, { block }: TryRegion, second: CallEvent): boolean {
-  const calls = nodesIn(block).filter((node) => node.kind === 'call');
-  const first = calls.find(({ used }) => used === 'awaited');
+  const nodes = nodesIn(block);
+  const first = nodes.filter((node) => node.kind === 'call').find(({ used }) => used === 'awaited');
   if (first?.arguments.length !== second.arguments.length || !isAlike(unit, first.callee, second.callee)) return false;
-  const followsWork = calls.some((call) => call.span[1] <= first.span[0] && !isPartOfLogging(program, unit, call));
+  const followsWork = nodes
+    .filter(({ span }) => span[1] <= first.span[0])
+    .some((node) => (node.kind === 'call' ? !isPartOfLogging(program, unit, node) : node.kind === 'await' || node.kind === 'throw'));
   return !followsWork && first.arguments.every(({ value }, at) => isAlike(unit, value, second.arguments[at]?.value));
 }
 
@@ -52,7 +54,8 @@ function followsEveryFailure(program: Program, unit: FileUnit, region: TryRegion
     if (isRegion(node)) return node.kind === 'try';
     if (contains(node.span, second.span)) return true;
     if (node.kind !== 'call') return node.kind !== 'write';
-    return isPartOfLogging(program, unit, node) || hasWait(program, { unit, id: node.result });
+    const takesError = node.arguments.some(({ value }) => value === region.catch?.parameter);
+    return isPartOfLogging(program, unit, node) || (!takesError && hasWait(program, { unit, id: node.result }));
   });
 }
 
