@@ -1,4 +1,4 @@
-import { codeLines, withCode } from '../shared/advice/code-lines.ts';
+import { codeLines, lineFor, withCode, type CodeLine } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
 import { quoted } from '../shared/advice/code-names.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
@@ -86,12 +86,12 @@ export default defineRule<object, MessageId>({
     tie: {
       what: 'These messages get the same {name}, and a query relies on it for their order.',
       why: 'The database returns equal times in any order, so an answer can come before its question.',
-      fix: withCode(codeLines.tieBreak, cures.tieBreak.fix),
+      fix: '{advice}',
     },
     monotonicAcross: {
       what: 'Monotonic times in {name} are compared across processes.',
       why: 'Monotonic clocks have no common starting point, so the comparison is meaningless.',
-      fix: withCode(codeLines.sequence, cures.storeVersion.fix),
+      fix: '{advice}',
     },
   },
   options: {
@@ -108,7 +108,10 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     return [holds(location, HARMLESS[harmless])];
   }
   const name = quoted(subject);
-  if (site.isTie === true) return [breaks(location, 'tie', { subject, name }, { severity: 'medium', related: readings })];
+  if (site.isTie === true) {
+    const advice = inSql(site, codeLines.tieBreak, cures.tieBreak.fix);
+    return [breaks(location, 'tie', { subject, name, advice }, { severity: 'medium', related: readings })];
+  }
   if (site.fromRows === true) return [judgeCursor(site)];
   const ofWallClock = MESSAGES[decides];
   if (ofWallClock === undefined) return [];
@@ -117,7 +120,12 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
     breaks(
       location,
       messageId,
-      { subject, name, ...wordingOf(site) },
+      {
+        subject,
+        name,
+        ...wordingOf(site),
+        ...(clock === 'monotonic' && { advice: inSql(site, codeLines.sequence, cures.storeVersion.fix) }),
+      },
       {
         related: readings,
         notes: site.provider === undefined ? NOTES[messageId] : [OLD_TEST],
@@ -128,7 +136,12 @@ function judgeSite(site: ClockDecision, all: readonly ClockDecision[]): readonly
   ];
 }
 
-function wordingOf({ decides, provider, inMessage }: ClockDecision): Readonly<Record<string, string>> {
+function inSql({ storeSyntax }: ClockDecision, sql: CodeLine, cure: string): string {
+  return withCode(lineFor(storeSyntax, { sql }), cure);
+}
+
+function wordingOf(site: ClockDecision): Readonly<Record<string, string>> {
+  const { decides, provider, inMessage, storeSyntax } = site;
   if (provider !== undefined) {
     const { title, comparesSeconds, hasFineTime } = provider;
     const time = comparesSeconds ? `${title}'s time in whole seconds` : `not ${title}'s time on both sides`;
@@ -139,19 +152,20 @@ function wordingOf({ decides, provider, inMessage }: ClockDecision): Readonly<Re
         ? 'Two events can share a second, and then the older one can win.'
         : 'A late event can overwrite newer state, or a new one be dropped.',
       // A provider sends no version back, and one that the receiver raises would order events by their arrival.
-      advice: hasFineTime && !comparesSeconds ? withCode(codeLines.eventTime, cures.eventTime.fix) : cures.currentState.variants.record,
+      advice: hasFineTime && !comparesSeconds ? inSql(site, codeLines.eventTime, cures.eventTime.fix) : cures.currentState.variants.record,
     };
   }
   if (decides === 'order') {
     const harm = 'With clock skew, a later change can get an earlier timestamp.';
-    return { flaw: "a time from each writer's own clock", harm, advice: withCode(codeLines.sequence, cures.storeVersion.fix) };
+    return { flaw: "a time from each writer's own clock", harm, advice: inSql(site, codeLines.sequence, cures.storeVersion.fix) };
   }
   if (decides === 'last-write-wins') {
     const harm = 'A writer whose clock runs ahead can overwrite newer data.';
-    return { flaw: 'each writer uses its own clock', harm, advice: withCode(codeLines.rowVersion, cures.versionCheck.variants.lastWrite) };
+    const line = lineFor(storeSyntax, { sql: codeLines.rowVersion, mongodb: codeLines.documentVersion, redis: codeLines.swap });
+    return { flaw: 'each writer uses its own clock', harm, advice: withCode(line, cures.versionCheck.variants.lastWrite) };
   }
   const { message, increment } = cures.storeVersion.variants;
-  return { advice: inMessage === true ? message : withCode(codeLines.counter, increment) };
+  return { advice: inMessage === true ? message : inSql(site, codeLines.counter, increment) };
 }
 
 function judgeCursor({ location, subject, store, page }: ClockDecision): SiteVerdict<MessageId> {

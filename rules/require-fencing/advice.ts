@@ -1,6 +1,6 @@
 /** Chooses the guard that fits a write under an expiring lock. */
 import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
-import { codeLines, withCode } from '../shared/advice/code-lines.ts';
+import { codeLines, lineFor, withCode } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
 import { deduplicationFor, keyLine } from '../shared/advice/key-advice.ts';
 import { retryNotes } from '../shared/advice/retry-notes.ts';
@@ -32,9 +32,11 @@ export function adviceFor(write: SectionEffect): {
   readonly fix: string;
   readonly notes?: readonly Note[];
 } {
-  const { late, category, operation, money, syntax } = write;
+  const { late, category, operation, money, syntax, storeSyntax, unfencedRead } = write;
   const { fence, compareAndSet, permanentClaim } = cures;
-  if (late !== 'duplicate' && category === 'cache') return { fix: withCode(codeLines.swap, compareAndSet.variants.keys) };
+  if (unfencedRead === true) return { fix: withCode(lineFor(storeSyntax, { sql: codeLines.fencedRead }), fence.variants.read) };
+  if (late !== 'duplicate' && category === 'cache')
+    return { fix: withCode(lineFor(storeSyntax, { redis: codeLines.swap }), compareAndSet.variants.keys) };
   if (late !== 'duplicate') return { fix: category === 'database' ? cureOfUpdate(write) : fence.fix };
   if (category === 'database')
     return operation === 'insert'
@@ -44,4 +46,9 @@ export function adviceFor(write: SectionEffect): {
   return money === true && category !== 'cache'
     ? { fix: withCode(line, fence.variants.key), notes: [line ? retryNotes.honoured : retryNotes.receiver] }
     : { fix: withCode(line, permanentClaim.variants[line ? 'unlessKeyed' : 'first']) };
+}
+
+export function lockCheckNotes({ followsLockCheck, isMoneyOrStock }: SectionEffect): readonly Note[] {
+  const text = 'Checking or extending the lock first only narrows the gap: the holder can pause after that.';
+  return followsLockCheck === true && isMoneyOrStock === true ? [{ tag: 'lock check', inFix: true, text }] : [];
 }

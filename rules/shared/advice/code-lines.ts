@@ -1,4 +1,6 @@
 /** The lines of code that open a fix. `…` stands for the user's own names. */
+import type { StoreSyntax } from '../../../src/link/program-facts.ts';
+
 export interface CodeLine {
   readonly text: string;
   /** The scenario of `lab hazards` that runs this code against a control. */
@@ -19,9 +21,10 @@ export const codeLines = {
   parentCounter: { text: 'In MongoDB: `updateOne({ _id: … }, { $inc: { revision: 1 } }, { session })`.', scenario: 'checked-slot-mongodb' },
   parentVersion: { text: 'In SQL: `UPDATE … SET version = version + 1 WHERE id = $1 AND version = $2`.', scenario: 'checked-slot' },
   fencedRead: { text: 'In PostgreSQL: `UPDATE … SET fence = $2 WHERE id = $1 AND fence <= $2 RETURNING …`.', scenario: 'fence-at-read' },
-  claimToken: { text: "In SQL: `UPDATE … WHERE id = $1 AND claim_token = $2 AND status = 'running'`.", scenario: 'late-finish-postgres' },
+  claimToken: { text: 'In SQL: `UPDATE … WHERE id = $1 AND claim_token = $2 AND status = …`.', scenario: 'late-finish-postgres' },
+  documentClaim: { text: 'In MongoDB: `updateOne({ _id: …, claimToken: token, status: … }, …)`.', scenario: 'late-finish-mongodb' },
   swap: {
-    text: "In Redis, start a script with `if (redis.call('get', KEYS[1]) or '') ~= ARGV[1] then return 0 end`, and pass it the value that you read.",
+    text: "For a Redis string key, start a script with `if (redis.call('get', KEYS[1]) or '') ~= ARGV[1] then return 0 end`, and pass it the value that was read, or `''` if the key was absent.",
     scenario: 'script-update',
   },
   counter: { text: 'In SQL: `UPDATE … SET version = version + 1 WHERE id = $1`.', scenario: 'version-in-store' },
@@ -36,4 +39,9 @@ export const codeLines = {
 /** The line, if one fits, and then the cure with its condition. */
 export function withCode(line: CodeLine | undefined, cure: string): string {
   return line === undefined ? cure : `${line.text} ${cure}`;
+}
+
+/** An unknown store gets the SQL line, as an example. */
+export function lineFor(store: StoreSyntax | undefined, lines: Partial<Record<StoreSyntax, CodeLine>>): CodeLine | undefined {
+  return lines[store ?? 'sql'];
 }

@@ -2,6 +2,7 @@
 import type { LockAcquisition } from './locks.ts';
 import type { Location, NamedCall } from './place.ts';
 import type { MethodChange } from './races.ts';
+import type { StoreSyntax } from './side-effects.ts';
 
 export interface ClaimSite {
   readonly location: Location;
@@ -35,6 +36,7 @@ export interface LateFinish extends NamedCall {
   readonly finishes: readonly [NamedCall, ...NamedCall[]];
   /** False if no path leads from a claim to these writes, and they receive no value that it stored. */
   readonly isByHolder: boolean;
+  readonly storeSyntax?: StoreSyntax | undefined;
   /** The lock sites of the same claims, in any file. */
   readonly locks: readonly LockAcquisition[];
 }

@@ -17,4 +17,7 @@ export type WriteGuard =
   | 'unknown';
 
 /** How advice can spell a write's guard: as the `Idempotency-Key` header, the `idempotencyKey` option, or in a database's language. */
-export type WriteSyntax = 'keyHeader' | 'keyOption' | 'postgres' | 'sql' | 'mongodb';
+export type WriteSyntax = 'keyHeader' | 'keyOption' | 'invoice' | 'postgres' | 'sql' | 'mongodb';
+
+/** The language of a store's requests. */
+export type StoreSyntax = 'sql' | 'mongodb' | 'redis' | 'other';

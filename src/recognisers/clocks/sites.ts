@@ -3,6 +3,7 @@ import type { FileUnit } from '../../link/ir/index.ts';
 import type { ClockDecision } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/index.ts';
 import type { Program } from '../../link/values/index.ts';
+import { storeSyntaxAt } from '../../models/side-effects/index.ts';
 import { comparisonsIn, type Comparison } from './comparisons/in-code.ts';
 import type { QueryCondition } from './comparisons/in-filters.ts';
 import { queryConditionsIn } from './comparisons/in-queries.ts';
@@ -57,6 +58,8 @@ const QUERY_RECOGNISERS: readonly Recogniser<QueryCondition>[] = [
   harmlessCondition,
 ];
 
+const ORDERING: ReadonlySet<ClockDecision['decides']> = new Set(['order', 'last-write-wins', 'version']);
+
 export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecision[] {
   const inCode = sitesAt(unit, comparisonsIn(unit), (comparison) => decisionInCode(program, unit, comparison));
   const inQueries = sitesAt(unit, queryConditionsIn(program, unit), (condition) =>
@@ -94,7 +97,8 @@ export function clocksOf(program: Program, unit: FileUnit): readonly ClockDecisi
     ...durationsIn(program, unit, inCode),
   ]
     .filter((site) => !isTimeBypassed(program, unit, site))
-    .map((site) => withProviderTime(program, unit, site));
+    .map((site) => withProviderTime(program, unit, site))
+    .map((site) => (ORDERING.has(site.decides) ? { ...site, storeSyntax: storeSyntaxAt(program, unit, site.location) } : site));
 }
 
 /** An order of two times from one uncatalogued API is left undecided, because the code does not show how many clocks are behind it. */

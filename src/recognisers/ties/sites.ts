@@ -7,6 +7,7 @@ import { functionBody, walk } from '../../link/ir/index.ts';
 import type { ClockDecision, Location } from '../../link/program-facts.ts';
 import { schemaName } from '../../link/sql/index.ts';
 import { callees, textOf, type Program } from '../../link/values/index.ts';
+import { storeSyntaxOf } from '../../models/side-effects/index.ts';
 import { clockReadingAt, derivationOf, type ClockReading } from '../../models/clock/index.ts';
 import type { Operand } from '../../models/side-effects/index.ts';
 import { hasMemberAccess } from '../clocks/index.ts';
@@ -29,7 +30,8 @@ export function tiesIn(program: Program, unit: FileUnit): readonly ClockDecision
     if (readers[0] === undefined) return [];
     const locationOf = ({ statement: { ref } }: Batch | Reader): Location => locate(ref.unit, ref.call.span);
     const readings = readers.map((reader) => ({ location: locationOf(reader), message: 'sorted by that time here' }));
-    return [{ location: locationOf(batch), clock: 'wall', decides: 'order', isTie: true, subject: readers[0].time, readings }];
+    const storeSyntax = storeSyntaxOf(program, batch.statement.effect);
+    return [{ location: locationOf(batch), clock: 'wall', decides: 'order', isTie: true, subject: readers[0].time, readings, storeSyntax }];
   });
   // Several callers may pass their rows to one insert.
   return [...new Map(ties.map((tie) => [tie.location.start.offset, tie])).values()];

@@ -17,11 +17,13 @@ export const deliveryCures = {
     fix: 'Send an idempotency key that names this one payment or message. Every attempt and every later run must send that same key, before the receiver forgets it.',
     variants: {
       sameKey: 'Give each operation its own key, reused in every attempt and rerun.',
+      stableKey: 'Give each operation its own key, reused in every attempt and rerun, and never made from the current date or time.',
+      invoice: 'Save one invoice in a unique row for this payment, and pay that invoice in every attempt and rerun.',
       documented: 'Use the key field that the receiver documents.',
       payment:
-        'Before paying, save a random key in a unique row for this one payment, and send that key. If the row exists, ask the provider what happened before you send again. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       scheduledPayment:
-        'Before paying, save a random key in a unique row for this debt and its stored period, not the current date, and send that key. If the row exists, ask the provider what happened before you send again. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Before paying, save a random key and the amount in a unique row for this debt and its stored period, not the current date, and send those. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       withoutTime:
         'Replace the time with an id of this one operation that a repeat brings again: one that the caller creates once and resends, or that of the event or saved request. Use a new id for each further refund or purchase, and after a definite decline, which a timeout or a 5xx is not. Do not just delete the time, or make a random id here. The receiver must remember the key for as long as repeats can arrive.',
       smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',

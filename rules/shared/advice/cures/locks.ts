@@ -19,7 +19,7 @@ export const lockCures = {
         "Insert the lock under a unique key, with an expiry from the database's clock. If it exists, update it only where it has expired, and stop if no row changed.",
       key: "Reserve what you checked with a conditional update, then send that reservation's id as the idempotency key, also when you retry an unfinished one.",
       insert:
-        'Insert under a unique key that two holders compute alike, and stop on a conflict. The key must cover what was checked: two requests bring two ids.',
+        'Insert under a unique key that two holders compute alike, and stop if nothing is inserted. The key must cover what was checked: two requests bring two ids.',
       checkedInsert:
         'Check and insert in one READ COMMITTED transaction that first locks the parent row `FOR UPDATE`. Give it an idle timeout, or a paused holder blocks the others. If the check is for an exact match, a unique key on its columns is enough.',
       parentCounter:

@@ -20,7 +20,7 @@ export const writeCures = {
     variants: {
       row: 'Give every row a `version` number. Update only where it is still the one that you read, and add 1 to it in that update. If no row changed, read again and retry, without repeating any other effect.',
       lastWrite:
-        'If you control every writer, have each send back the version that it read. Let the store raise it on every write, and reject an older one, so that its writer reads again.',
+        "If you control every writer, take the version from the caller's read, not from a new read just before the write. Raise it on every write, and return a conflict if it has changed. Do not retry the same data with a fresh version: an older write would win.",
       dynamodb: 'Make the write conditional on the old value, and read again if it is refused.',
       coordinator: "Write with the store's compare-and-set, on the version that the read returned, and read again if it is refused.",
       kubernetes: 'Send the version that you read with the write, and treat a conflict as a lost election.',

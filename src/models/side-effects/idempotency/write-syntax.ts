@@ -1,13 +1,18 @@
 /** Which syntax can guard a write against a repeat or a late writer. */
-import type { WriteSyntax } from '../../../link/program-facts.ts';
+import { locate, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import type { Location, StoreSyntax, WriteSyntax } from '../../../link/program-facts.ts';
+import { limits } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
+import { sideEffectsOfCalls } from '../reached.ts';
 import { paymentKeyOf } from '../requests/payment-provider.ts';
 import { databaseOf } from '../statements/client.ts';
 import type { Access } from '../statements/operation.ts';
 
 export function syntaxOf(program: Program, write: Access): WriteSyntax | undefined {
   const { category, traits } = write.callee.library;
-  const [field] = paymentKeyOf(program, write.ref, write.callee)?.fields ?? [];
+  const key = paymentKeyOf(program, write.ref, write.callee);
+  if (key?.isInvoice === true) return 'invoice';
+  const field = key?.fields[0];
   if (field === 'idempotencyKey') return 'keyOption';
   // A provider with a field of its own ignores the usual header.
   if (category === 'http') return field === undefined || field === 'Idempotency-Key' ? 'keyHeader' : undefined;
@@ -16,4 +21,32 @@ export function syntaxOf(program: Program, write: Access): WriteSyntax | undefin
   if (database?.name === 'MongoDB') return traits?.hasPrismaSchema === true ? undefined : 'mongodb';
   if (database?.name === 'PostgreSQL') return 'postgres';
   return database === undefined || database.name.includes('SQL') ? 'sql' : undefined;
+}
+
+export function storeSyntaxOf(program: Program, access: Access): StoreSyntax | undefined {
+  const { category, packages } = access.callee.library;
+  if (access.statement.item !== undefined || category === 'coordination') return 'other';
+  if (category === 'cache') return packages.some((name) => /redis|valkey/.test(name)) ? 'redis' : 'other';
+  if (category !== 'database') return undefined;
+  const syntax = syntaxOf(program, access);
+  if (syntax === 'sql' || syntax === 'postgres') return 'sql';
+  return syntax === 'mongodb' ? syntax : 'other';
+}
+
+/** The store of the request around a place, or else of the nearest function around it that uses one. A database outranks its cache. */
+export function storeSyntaxAt(program: Program, unit: FileUnit, place: Location): StoreSyntax | undefined {
+  const isAround = ({ span }: Pick<CallEvent, 'span'>): boolean => {
+    const { start, end } = locate(unit, span);
+    return start.offset <= place.start.offset && place.end.offset <= end.offset;
+  };
+  const { calls, functions } = unit.facts;
+  const bodies = functions.filter(isAround).map(({ id }) => calls.filter((call) => call.function === id));
+  const [own = [], ...outer] = bodies.reverse();
+  for (const group of [own.filter(isAround), own, ...outer]) {
+    const refs = group.map((call) => ({ unit, call, frame: undefined }));
+    const { effects } = sideEffectsOfCalls(program, refs, limits.updates.wrapperHops);
+    const stores = effects.flatMap(({ effect }) => storeSyntaxOf(program, effect) ?? []);
+    if (stores.length > 0) return stores.find((store) => store !== 'redis') ?? 'redis';
+  }
+  return undefined;
 }

@@ -66,3 +66,33 @@ it.each([
     } }`);
   expect(fixes.map((fix) => [fix.startsWith(codeLines.keyOption.text), fix.includes('period')])).toEqual([[true, expected]]);
 });
+
+it.each([
+  ['await wallets.findOne({ id })', 'wallets.updateOne({ id }, { $set: next })', codeLines.documentVersion],
+  ['JSON.parse(await redis.get(id))', 'redis.set(id, JSON.stringify(next))', codeLines.swap],
+])('last write wins after %s gets the line of its store', async (read, write, line) => {
+  const code = `import Redis from 'ioredis'; const redis = new Redis();
+    export async function save(id, name) { const next = { name, updatedAt: Date.now() }; const current = ${read};
+      if (!current || next.updatedAt > current.updatedAt) await ${write}; }`;
+  expect(await fixesOf(code, 'no-wall-clock-ordering')).toEqual([expect.stringContaining(line.text)]);
+});
+
+it.each(['', 'if (signal.aborted) throw signal.error;'])('speaks of a narrowed gap only after a check: "%s"', async (check) => {
+  const code = `export const credit = (_id) => redlock.using([_id], 5000, async (signal) => {
+    const { balance } = await wallets.findOne({ _id }); ${check} await wallets.updateOne({ _id }, { $set: { balance: balance + 1 } }); });`;
+  expect((await fixesOf(code, 'require-fencing')).map((fix) => fix.includes('narrows the gap'))).toEqual([check !== '']);
+});
+
+it('a Lightning payment saves its invoice', async () => {
+  const fixes = await fixesOf(`import { payViaPaymentRequest } from 'lightning'; cron.schedule('0 * * * *', async () => {
+    for (const { _id, url } of await wallets.find({ paid: false }).toArray()) {
+      const { pr } = await (await fetch(url)).json(); await payViaPaymentRequest({ lnd, request: pr });
+      await wallets.updateOne({ _id }, { $set: { paid: true } });
+    } });`);
+  expect(fixes).toEqual([expect.stringMatching(/^Save one invoice/)]);
+});
+
+it('a key that is new in each attempt must not come from the clock', async () => {
+  const fixes = await retried('stripe.charges.create({ amount }, { idempotencyKey: crypto.randomUUID() })');
+  expect(fixes).toEqual([expect.stringContaining('current date or time')]);
+});
