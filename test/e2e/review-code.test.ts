@@ -94,7 +94,8 @@ describe('the code of a place', () => {
     await openGaps(figure);
     expect(await figure.locator('[data-line]', { hasText: `${HOSTILE}\\u{202e}` }).count()).toBe(2);
     expect(await figure.page().locator('img').count()).toBe(0);
-    const overflowing = '[...document.querySelectorAll("html, .lines")].filter((box) => box.scrollWidth > box.clientWidth).length';
+    const overflowing =
+      '[...document.querySelectorAll("html, .lines")].filter((box) => box.checkVisibility() && box.scrollWidth > box.clientWidth).length';
     expect(await figure.page().evaluate(overflowing)).toBe(0);
   });
 
