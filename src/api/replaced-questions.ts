@@ -36,14 +36,14 @@ export const REPLACED_QUESTIONS: readonly ReplacedQuestion[] = [
   },
 ];
 
-export function kindOfFinding({ rule, messageId = '' }: Finding): string {
+export function kindOfFinding({ rule, messageId }: Finding): string {
   return `${rule}/${messageId}`;
 }
 
 export function replaces(finding: Finding, { kind, beside = [], others = [] }: ReplacedQuestion): boolean {
-  return finding.rule === kind.rule ? !beside.includes(finding.messageId ?? '') : others.includes(kindOfFinding(finding));
+  return finding.rule === kind.rule ? !beside.includes(finding.messageId) : others.includes(kindOfFinding(finding));
 }
 
-export function asksTheSame({ rule, messageId = '' }: Finding, { kind, same }: ReplacedQuestion): boolean {
+export function asksTheSame({ rule, messageId }: Finding, { kind, same }: ReplacedQuestion): boolean {
   return rule === kind.rule && same.includes(messageId);
 }

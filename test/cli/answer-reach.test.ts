@@ -156,7 +156,7 @@ describe('an answer to a hotspot that a new kind of finding replaces', () => {
   it('is asked again where messages share a time', async () => {
     const root = shop({ 'src/main.js': CHAT, 'design-review.yml': ONE_CLOCK });
     const place = async () => placesOf(await reviewOf(root)).find(({ id }) => id.startsWith('cf3052ab'));
-    expect(await place()).toMatchObject({ state: 'open', note: expect.stringMatching(/^Reopened: a new kind.*One server/) });
+    expect(await place()).toMatchObject({ state: 'open', note: expect.stringMatching(/^Reopened: a new kind.*One server/) as unknown });
     await answer(root, 'cf3052ab', '--rechecked');
     expect(await place()).toMatchObject({ state: 'settled' });
   });
@@ -205,7 +205,7 @@ describe('a dismissal of one of two calls on a line', () => {
     edit(root, 'src/main.js', from, to);
     const { triage, findings } = await reviewOf(root);
     expect(triage[0].status).toBe(shown === undefined ? 'orphaned' : 'stale');
-    expect(triage[0].target?.fingerprint).toBe(findings[shown]?.fingerprint);
+    expect(triage[0].target?.fingerprint).toBe(findings[shown ?? -1]?.fingerprint);
   });
 });
 
@@ -215,7 +215,7 @@ it('does not call an assigned finding fixed when only its citation is lost', asy
   const root = handler(before);
   await answer(root, 'src/main.js:3', '--owner', 'Ann');
   edit(root, 'src/main.js', before, `try {\nif (req.user) res.send(${call});\n} finally { req.done(); }`);
-  const [entry] = (await reviewOf(root)).triage;
+  const [entry] = (await reviewOf(root)).triage ?? [];
   expect(entry.noLongerFound).toBeUndefined();
   expect(entry.problem).toContain('equal code is still reported at src/main.js:4');
 });

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { readCases } from '../support/cases.ts';
 import { placesOf, reviewOf } from '../support/places-project.ts';
 import { scratch } from '../support/scratch.ts';
@@ -14,11 +14,12 @@ it.each([
   // That the node may get one invoice twice says nothing about a second invoice.
   ['lightning-payment-of-new-invoice', 'f40a1fff', 'open'],
 ])('in %s, the answer to hotspot %s is shown and %s', async (folder, hotspot, state) => {
-  const { files } = cases.find(({ name }) => name === `plain/${folder}`);
+  const files = cases.find(({ name }) => name === `plain/${folder}`)?.files;
+  assert(files);
   const review = await reviewOf(
     scratch({ '.git/': '', ...Object.fromEntries(files), 'design-review.yml': files.get('answered-in-0.13.yml') }),
   );
   const place = placesOf(review).find(({ id }) => id.startsWith(hotspot));
-  expect(place).toMatchObject({ state, note: expect.stringContaining('Looked at before') });
+  expect(place).toMatchObject({ state, note: expect.stringContaining('Looked at before') as unknown });
   expect(JSON.stringify(review)).toContain('This question is now a');
 });

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import plugin from '../../../src/eslint/index.ts';
 import { analyse } from '../../../src/index.ts';
 import { judgedBy } from '../../support/outcome.ts';
-import { fallacies } from '../../support/real-cli.ts';
+import { reviewOf } from '../../support/places-project.ts';
+import { checkJson } from '../../support/real-cli.ts';
 
 const RULE = 'no-stale-event-write';
 const UPDATED = 'customer.subscription.updated';
@@ -218,12 +219,11 @@ it('reports the same writes in ESLint, check and review', async () => {
   });
   const linted = await new ESLint({ cwd: root, overrideConfigFile: true, overrideConfig: plugin.configs.recommended }).lintFiles('src');
   expect(linted.map(({ messages }) => messages.filter(({ ruleId }) => ruleId === `fallacies/${RULE}`).length)).toEqual([1, 1, 0]);
-  const json = async (...args: string[]) => JSON.parse((await fallacies(root, ...args, '--format', 'json')).stdout);
-  expect((await json('check')).findings.filter(({ rule }: { rule: string }) => rule === RULE)).toMatchObject([
+  expect((await checkJson(root)).findings.filter(({ rule }: { rule: string }) => rule === RULE)).toMatchObject([
     { severity: 'medium' },
     { severity: 'low' },
   ]);
-  const review = await json('review');
+  const review = await reviewOf(root);
   expect(review.guidelines[3].items[5]).toMatchObject({ id: '4.6', verdict: 'fail', sites: { breaks: 2 } });
   expect(review.pageQuestions).toContainEqual(expect.objectContaining({ id: 'late-events', guideline: 4, places: [expect.anything()] }));
 });

@@ -4,7 +4,8 @@ import { ESLint } from 'eslint';
 import { expect, it } from 'vitest';
 import plugin from '../../../src/eslint/index.ts';
 import { judgedBy } from '../../support/outcome.ts';
-import { fallacies } from '../../support/real-cli.ts';
+import { reviewOf } from '../../support/places-project.ts';
+import { checkJson, fallacies } from '../../support/real-cli.ts';
 
 const RULE = 'require-error-listener';
 const LISTENER = ".on('error', (error) => console.error(error.message));";
@@ -83,8 +84,7 @@ it('agrees in ESLint, review and fix, and leaves a low finding for a transaction
   }).lintFiles('src/db.js');
   const messages = linted.messages.filter(({ ruleId }) => ruleId === `fallacies/${RULE}`);
   expect(messages.map(({ suggestions }) => suggestions?.[0]?.fix.text)).toEqual([`\na${LISTENER}`]);
-  const json = async (...args: string[]) => JSON.parse((await fallacies(root, ...args, '--format', 'json')).stdout);
-  expect((await json('review')).guidelines[0].items[4]).toMatchObject({ id: '1.5', sites: { breaks: 1 } });
+  expect((await reviewOf(root)).guidelines[0].items[4]).toMatchObject({ id: '1.5', sites: { breaks: 1 } });
   await fallacies(root, 'fix', '--rule', RULE);
-  expect((await json('check', '--rule', RULE)).findings).toMatchObject([{ severity: 'low' }]);
+  expect((await checkJson(root, '--rule', RULE)).findings).toMatchObject([{ severity: 'low' }]);
 });
