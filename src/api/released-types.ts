@@ -5,6 +5,13 @@ export interface HotspotSite extends InternalSite {
   readonly kind: HotspotKind;
   readonly variant?: Exclude<
     InternalSite['variant'],
-    'long-default' | 'repeat-key' | 'untraced-calls' | `page-${string}` | `retried-${string}` | `version-${string}` | undefined
+    | 'long-default'
+    | 'repeat-key'
+    | 'until-expiry'
+    | 'untraced-calls'
+    | `page-${string}`
+    | `retried-${string}`
+    | `version-${string}`
+    | undefined
   >;
 }
