@@ -117,8 +117,9 @@ describe('a database row used as a lock', () => {
   const ttl = (text: string) => lockIn(`${imports}${text}`).ttl;
 
   it('has an owner check only if the delete filters by owner', () => {
-    expect(owners(take().replace('GIVE', '{ _id: id, owner: me }'))).toEqual(['checked']);
-    expect(owners(take().replace('GIVE', '{ _id: id }'))).toEqual(['plain-delete']);
+    const expiring = `${take()} export const prepare = () => locks.createIndex({ createdAt: 1 }, { expireAfterSeconds: 60 });`;
+    expect(owners(expiring.replace('GIVE', '{ _id: id, owner: me }'))).toEqual(['checked']);
+    expect(owners(expiring.replace('GIVE', '{ _id: id }'))).toEqual(['plain-delete']);
   });
 
   it('expires if something removes it when it is old', () => {
@@ -149,7 +150,7 @@ describe('a database row used as a lock', () => {
       insert: string,
     ) => `export class RowLock { async take(id: string, me: string) { await pool.query(\`${insert}\`, [id, me]); }
       async give(id: string, me: string) { const { rows } = await pool.query('SELECT owner_id FROM job_locks WHERE id = $1', [id]); if (rows[0].owner_id !== me) return; await pool.query('DELETE FROM job_locks WHERE id = $1', [id]); } }`;
-    expect(owners(give('INSERT INTO job_locks (id, owner_id) VALUES ($1, $2)'))).toEqual(['checked']);
+    expect(owners(give('INSERT INTO job_locks (id, owner_id) VALUES ($1, $2)'))).toEqual([]);
     expect(
       owners(
         give(

@@ -12,7 +12,7 @@ const FAILED = 'payment_intent.payment_failed';
 const route = (body: string, rest = '') => `import express from 'express'; import Stripe from 'stripe'; import { Pool } from 'pg';
 import { PrismaClient } from '@prisma/client';
 const stripe = new Stripe(process.env.KEY, { timeout: 3000 }); const db = new PrismaClient();
-const pool = new Pool({ query_timeout: 9000, connectionTimeoutMillis: 2000 }); pool.on('error', console.error);
+const pool = new Pool({ query_timeout: 9000, connectionTimeoutMillis: 2000 }); pool.on('error', console.error); pool.on('connect', (lent) => lent.on('error', console.error));
 ${rest}
 express().post('/webhooks', async (req, res) => {
   const event = stripe.webhooks.constructEvent(req.body, req.get('stripe-signature'), process.env.SECRET);

@@ -209,7 +209,7 @@ describe('the advised duration', () => {
       'src/db.ts': "import { Pool } from 'pg'; const pool = new Pool({ host: 'db' }); db.run(`BEGIN`); await pool.query('SELECT 1');",
     });
     const { findings } = await analyse({ root, contexts: ['server'] });
-    expect(findings[0]?.message).toContain('statement_timeout: 8000, query_timeout: 9000');
+    expect(findings.find(({ rule }) => rule === 'require-timeout')?.message).toContain('statement_timeout: 8000, query_timeout: 9000');
   });
 });
 
