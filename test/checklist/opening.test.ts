@@ -101,8 +101,8 @@ describe('the lines of a place', () => {
   };
 
   it('follow a write through each helper', async () => {
-    const run = 'const run = (sql, values) => db.query(sql, values);';
-    const add = "const add = (name) => run('INSERT INTO members (name) VALUES ($1)', [name]);";
+    const run = "const run = (name) => db.query('INSERT INTO members (name) VALUES ($1)', [name]);";
+    const add = 'const add = (name) => run(name.trim());';
     const [first, second] = ['await add(req.body.name);', WRITES.split('\n')[1]];
     expect(await labelsIn(`${run}\n${add}\n${handler('join', first, second)}`, 'separate-writes')).toEqual([
       ['first write', first],

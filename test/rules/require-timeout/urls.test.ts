@@ -15,7 +15,7 @@ const EXAMPLE = { '.env.example': `DB_URL=${PLAIN}` };
 
 function pool(url = 'process.env.DB_URL'): string {
   return `import { Pool } from 'pg'; import { config, env } from 'settings';
-const pool = new Pool({ connectionString: ${url} });
+const pool = new Pool({ connectionString: ${url} }); pool.on('error', console.error);
 export const users = () => pool.query('SELECT * FROM users');`;
 }
 
