@@ -21,7 +21,7 @@ export const deliveryCures = {
       invoice: 'Save one invoice in a unique row for this payment, and pay that invoice in every attempt and rerun.',
       documented: 'Use the key field that the receiver documents.',
       payment:
-        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If the job has a schedule, each stored due date is a payment of its own. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       scheduledPayment:
         'Before paying, save a random key and the amount in a unique row for this debt and its stored period, not the current date, and send those. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       withoutTime:
