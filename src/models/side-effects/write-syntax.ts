@@ -1,12 +1,12 @@
 /** Which syntax can guard a write against a repeat or a late writer. */
-import { locate, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
-import type { Location, StoreSyntax, WriteSyntax } from '../../../link/program-facts.ts';
-import { limits } from '../../../link/query/index.ts';
-import type { Program } from '../../../link/values/index.ts';
-import { sideEffectsOfCalls } from '../reached.ts';
-import { paymentKeyOf } from '../requests/payment-provider.ts';
-import { databaseOf } from '../statements/client.ts';
-import type { Access } from '../statements/operation.ts';
+import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import type { Location, StoreSyntax, WriteSyntax } from '../../link/program-facts.ts';
+import { limits } from '../../link/query/index.ts';
+import type { Program } from '../../link/values/index.ts';
+import { sideEffectsOfCalls } from './reached.ts';
+import { paymentKeyOf } from './requests/payment-provider.ts';
+import { databaseOf } from './statements/client.ts';
+import type { Access } from './statements/operation.ts';
 
 export function syntaxOf(program: Program, write: Access): WriteSyntax | undefined {
   const { category, traits } = write.callee.library;
