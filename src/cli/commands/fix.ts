@@ -7,7 +7,7 @@ import type { Session } from '../session.ts';
 const HELP = `
 Adds timeouts, replaces ineffective ones, turns on library backoff and jitter, passes signals on, and gives a pg pool
 or pg-boss an error listener. An edit is kept only if a new analysis shows that it clears its finding and adds no type
-error. Suppressed findings are left alone.
+error and no finding of medium severity or above. Suppressed findings are left alone.
 Each timeout or signal adds an error that its caller must be ready for. An edit that could fail healthy traffic, or
 more than one request or job, is listed with its reason, and applied only with --unsafe.
 Without a path it edits the whole repository, also from a subdirectory.

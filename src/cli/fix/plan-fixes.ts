@@ -1,13 +1,14 @@
 /** Applies suggestions in memory and keeps those that a new analysis confirms. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { Analysis } from '../../engine/result.ts';
+import { firstEditThatAddsFinding } from './added-findings.ts';
 import { applyReplacements } from './apply.ts';
 import { Batch, editOf, startTogether } from './batch.ts';
 import type { SourceFiles } from './source-files.ts';
 import type { TypeCheck } from './type-check.ts';
 
-type Results = Pick<Analysis, 'findings' | 'judgements' | 'warnings' | 'notes'>;
-type Texts = ReadonlyMap<string, string>;
+export type Results = Pick<Analysis, 'findings' | 'judgements' | 'warnings' | 'notes'>;
+export type Texts = ReadonlyMap<string, string>;
 
 /** An unsuppressed finding, followed from one version of the text to the next. */
 export interface Tracked {
@@ -33,7 +34,10 @@ export interface FixPlan {
 export interface FixContext {
   readonly files: SourceFiles;
   readonly types: TypeCheck;
-  readonly analyse: (texts: Texts) => Promise<Results>;
+  /** Judges the chosen paths by the chosen rules. */
+  readonly analyse: (texts: Texts) => Results;
+  /** Judges all that a plain `check` does, since an edit can add a finding of another rule, or in another file. */
+  readonly analyseAll: (texts: Texts) => Results;
   /** Also apply edits with an unmet precondition. */
   readonly unsafe: boolean;
 }
@@ -45,35 +49,30 @@ export const NEEDS_UNSAFE = 'needs --unsafe';
 const MAX_PASSES = 25;
 
 /** Repeats until no suggestion is left to try, so that a second run has nothing to do. */
-export async function planFixes(context: FixContext): Promise<FixPlan> {
+export function planFixes(context: FixContext): FixPlan {
   const { files, analyse, unsafe } = context;
-  const initial = await analyse(new Map());
+  const texts: Texts = new Map();
+  const initial = analyse(texts);
   const remaining = unsuppressed(initial).map((finding) => ({ finding, isNew: false }));
-  let plan: FixPlan = { texts: new Map(), batches: [], fixed: [], remaining, after: initial };
-  for (let pass = 0; pass < MAX_PASSES; pass++) {
+  let plan: FixPlan = { texts, batches: [], fixed: [], remaining, after: initial };
+  while (plan.batches.length < MAX_PASSES) {
     plan = reject(plan, candidatesOf(plan), ({ location: { path } }) => files.obstacle(path) ?? analysisProblem(initial, path));
     if (!unsafe) plan = reject(plan, candidatesOf(plan), ({ unsafeSuggestion: edit }) => edit && `${NEEDS_UNSAFE}: ${edit.reason}`);
     const batch = new Batch(candidatesOf(plan));
     if (batch.findings.length === 0) return plan;
-    plan = await tryBatch(plan, batch, context);
+    plan = tryBatch(plan, batch, context);
   }
   return reject(plan, candidatesOf(plan), () => `still pending after ${MAX_PASSES} passes`);
 }
 
 /** Accepts the whole batch, or rejects the edits that fail and leaves the others for the next pass. */
-async function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): Promise<FixPlan> {
-  const { files, analyse } = context;
-  const texts = new Map(plan.texts);
-  const unparsable = new Set<string>();
-  for (const [path, replacements] of batch.replacements) {
-    const edited = applyReplacements(path, texts.get(path) ?? files.text(path), replacements);
-    if (edited === undefined) unparsable.add(path);
-    else texts.set(path, edited);
-  }
+function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): FixPlan {
+  const { files, analyse, analyseAll } = context;
+  const { texts, unparsable } = applyBatch(plan, batch, files);
   const illTyped = typeFailures(plan, batch, texts, context);
   if (illTyped.size > 0) return reject(plan, batch.findings, (finding) => illTyped.get(finding));
 
-  const after = await analyse(texts);
+  const after = analyse(texts);
   const failureOf = (finding: Finding): string | undefined => {
     if (unparsable.has(finding.location.path)) return 'the edited file would not parse';
     const suppressed = plan.after.findings.filter((other) => other.suppression !== undefined && startTogether(finding, other));
@@ -82,6 +81,11 @@ async function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): Promi
   };
   if (batch.findings.some((finding) => failureOf(finding) !== undefined)) return reject(plan, batch.findings, failureOf);
 
+  const findingsWith = (edits: Batch): readonly Finding[] =>
+    analyseAll(edits === batch ? texts : applyBatch(plan, edits, files).texts).findings;
+  const harm = firstEditThatAddsFinding(batch, analyseAll(plan.texts).findings, findingsWith);
+  if (harm !== undefined) return reject(plan, batch.findings.slice(harm.index, harm.index + 1), () => describeAdded(harm.added));
+
   const cleared = candidatesOf(plan).filter((finding) => whyNotCleared(finding, batch, after) === undefined);
   const remaining = unsuppressed(after).map((finding) => {
     const known = plan.remaining.find((tracked) => batch.isSameSite(tracked.finding, finding));
@@ -89,6 +93,21 @@ async function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): Promi
   });
   const fixed = [...plan.fixed, ...cleared.map((finding) => ({ finding, version: plan.batches.length }))];
   return { texts, batches: [...plan.batches, batch], fixed, remaining, after };
+}
+
+function applyBatch(plan: FixPlan, batch: Batch, files: SourceFiles): { texts: Texts; unparsable: ReadonlySet<string> } {
+  const texts = new Map(plan.texts);
+  const unparsable = new Set<string>();
+  for (const [path, replacements] of batch.replacements) {
+    const edited = applyReplacements(path, texts.get(path) ?? files.text(path), replacements);
+    if (edited === undefined) unparsable.add(path);
+    else texts.set(path, edited);
+  }
+  return { texts, unparsable };
+}
+
+function describeAdded({ severity, rule, location, what, message }: Finding): string {
+  return `the edit would add a ${severity} finding of ${rule} in ${location.path}: ${what ?? message}`;
 }
 
 /** The edits that add a type error, with the reason. In a file that gains one, each edit is tried alone. */

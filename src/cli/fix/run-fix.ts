@@ -1,5 +1,5 @@
 import type { FileContext } from '../../../rules/shared/core/finding.ts';
-import type { Preset } from '../../engine/result.ts';
+import type { AnalysisOptions, Preset } from '../../engine/result.ts';
 import { Workspace } from '../../engine/workspace.ts';
 import { toWarnings, wrap } from '../../report/index.ts';
 import type { ExitCode } from '../io.ts';
@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { fails, type Threshold } from '../threshold.ts';
 import { describeFixes, describeIncomplete, describeScope, describeUnchecked, diffOf } from './output.ts';
-import { planFixes, type FixContext } from './plan-fixes.ts';
+import { planFixes, type Results, type Texts } from './plan-fixes.ts';
 import { SourceFiles } from './source-files.ts';
 import { TypeCheck } from './type-check.ts';
 
@@ -30,19 +30,13 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const { preset, context: contexts, dryRun = false, unsafe = false } = options;
   const rules = options.rule && parseRuleIds(options.rule);
   const progress = progressTo(io.stderr);
-  const request = { ...selection, contexts, ...(rules && { rules }), ...(preset && { preset }), onProgress: progress.tell };
+  const request = { ...selection, contexts, ...(preset && { preset }), ...(config !== undefined && { config }), onProgress: progress.tell };
   const files = new SourceFiles(root);
   const types = new TypeCheck(root);
-  const workspace = new Workspace({ ...request, ...(config !== undefined && { config }) });
-  let overlaid: readonly string[] = [];
-  const analyseTexts: FixContext['analyse'] = (texts) => {
-    for (const path of [...overlaid, ...texts.keys()]) workspace.update(path, texts.get(path));
-    overlaid = [...texts.keys()];
-    // The whole analysis would keep its program in memory while the next one is built.
-    const { findings, judgements, warnings, notes } = workspace.judge();
-    return Promise.resolve({ findings, judgements, warnings, notes });
-  };
-  const plan = await planFixes({ files, types, unsafe, analyse: analyseTexts });
+  const analyse = analyserOf({ ...request, ...(rules && { rules }) });
+  const isNarrowed = rules !== undefined || selection.paths.length > 0;
+  const analyseAll = isNarrowed ? analyserOf({ ...request, paths: [] }) : analyse;
+  const plan = planFixes({ files, types, unsafe, analyse, analyseAll });
   await progress.clear();
 
   if (dryRun) {
@@ -57,4 +51,22 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
   return fails(plan.after.findings, options.failOn) ? 1 : 0;
+}
+
+/** Analyses the repository with some files edited, once for each set of texts. */
+function analyserOf(options: AnalysisOptions): (texts: Texts) => Results {
+  const workspace = new Workspace(options);
+  const known = new WeakMap<Texts, Results>();
+  let overlaid: readonly string[] = [];
+  return (texts) => {
+    const earlier = known.get(texts);
+    if (earlier !== undefined) return earlier;
+    for (const path of [...overlaid, ...texts.keys()]) workspace.update(path, texts.get(path));
+    overlaid = [...texts.keys()];
+    // The whole analysis would keep its program in memory while the next one is built.
+    const { findings, judgements, warnings, notes } = workspace.judge();
+    const results = { findings, judgements, warnings, notes };
+    known.set(texts, results);
+    return results;
+  };
 }

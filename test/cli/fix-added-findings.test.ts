@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+/** A misspelt option keeps its duration, so its edit is not fitted to a limit. */
+const request = (name) =>
+  `export async function ${name}() {\n  return (await fetch('https://${name}.acme.dev', { timeout: 30000 })).json();\n}\n`;
+
+const lockedJob = (seconds) => `import Redis from 'ioredis';
+import { catalog } from './catalog';
+const redis = new Redis({ commandTimeout: 500 });
+async function withLock(key, seconds, work) {
+  if (!(await redis.set('lock:' + key, '1', 'EX', seconds, 'NX'))) throw new Error('busy');
+  try { return await work(); } finally { await redis.del('lock:' + key); }
+}
+export async function tick() {
+  try { await withLock('catalog', ${seconds}, catalog); } catch (error) { console.error(error); }
+}
+`;
+
+const slowLoop = `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+export async function catalog() {
+  for (let attempt = 0; attempt < 3; attempt++) {
+    try { return await fetch('https://depot.acme.dev', { timeout: 4000 }); } catch (error) {
+      if (attempt === 2) throw error;
+      await sleep(100 * 2 ** attempt * Math.random());
+    }
+  }
+}
+`;
+const timedCatalog =
+  "import pTimeout from 'p-timeout';\nimport { catalog } from './catalog';\nexport const list = () => pTimeout(catalog(), { milliseconds: 10000 });\n";
+
+async function fix(files, ...flags) {
+  const dependencies = { ioredis: '5.4.1', 'p-timeout': '6.1.4' };
+  const sources = { 'a.ts': request('a'), 'catalog.ts': request('catalog'), 'y.ts': request('y'), 'z.ts': request('z'), ...files };
+  const cwd = scratch({ 'package.json': JSON.stringify({ dependencies }), ...sources });
+  await runCli(['baseline'], { cwd, analyse });
+  const { stdout } = await runCli(['fix', ...flags], { cwd, analyse });
+  const edited = Object.keys(sources).filter((path) => readFileSync(join(cwd, path), 'utf8') !== sources[path]);
+  return { text: stdout.replaceAll(/\s+/g, ' '), edited, check: await runCli(['check'], { cwd, analyse }) };
+}
+
+describe('an edit that would add a blocking finding', () => {
+  it.each([[[]], [['--rule', 'no-ineffective-timeout']], [['a.ts', 'catalog.ts', 'y.ts', 'z.ts']]])(
+    'is left out with %j, and the others are made',
+    async (flags) => {
+      const { text, edited, check } = await fix({ 'job.ts': lockedJob(20) }, '--unsafe', ...flags);
+      expect(text).toMatch(/skipped catalog\.ts\S+ \S+ the edit would add a high finding of no-lease-shorter-than-work in job\.ts: .*20 s/);
+      expect([edited, check.code]).toEqual([['a.ts', 'y.ts', 'z.ts'], 0]);
+    },
+  );
+
+  it('is found if the new finding stands on a loop around it', async () => {
+    const { text, edited, check } = await fix({ 'catalog.ts': slowLoop, 'list.ts': timedCatalog }, '--unsafe');
+    expect(text).toContain('finding of no-timeout-inversion');
+    expect([edited, check.code]).toEqual([['a.ts', 'y.ts', 'z.ts'], 0]);
+  });
+
+  it('is left out wherever it stands among the others', async () => {
+    const locking = (name) => lockedJob(20).replaceAll('catalog', name);
+    const { edited, check } = await fix({ 'first.ts': locking('a'), 'last.ts': locking('z') }, '--unsafe');
+    expect([edited, check.code]).toEqual([['catalog.ts', 'y.ts'], 0]);
+  });
+
+  it('is made once the lock is long enough', async () => {
+    expect((await fix({ 'job.ts': lockedJob(120) }, '--unsafe')).edited).toContain('catalog.ts');
+  });
+});
