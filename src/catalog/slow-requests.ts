@@ -31,7 +31,10 @@ export const slowEndpoints: readonly { readonly ms: number; readonly urlParts: r
 export const uploads = {
   ms: 600_000,
   bodyOptions: ['body', 'data'],
+  /** An item of `attachments` with one of these is part of a chat message, as in Slack, and not a file. */
+  cardFields: new Set(['color', 'fallback', 'blocks', 'fields']),
   names: new Set(['FormData', 'File', 'Readable', 'ReadStream', 'createReadStream', 'openAsBlob']),
+  texts: new Set(['string', 'String', 'JSON.stringify']),
 } as const;
 
 /** The options of HTTP clients that hold a URL. */

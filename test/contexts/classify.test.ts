@@ -39,6 +39,7 @@ describe('test code', () => {
     'src/a.e2e-spec.ts',
     'src/__tests__/a.ts',
     'src/__mocks__/pg.ts',
+    'src/__playwright__/login.ts',
     'test/server.ts',
     'tests/a.js',
     'e2e/run.ts',
@@ -67,6 +68,8 @@ describe('test code', () => {
 
   it('includes a file that imports a test library, whatever the file is called', () => {
     expect(contextOf(service, 'src/harness.ts', "import { vi } from 'vitest';")).toBe('test');
+    expect(contextOf(service, 'src/login.ts', "import { expect } from 'playwright/test';")).toBe('test');
+    expect(contextOf(service, 'src/login.ts', "import { chromium } from 'playwright';")).toBe('server');
     expect(contextOf(service, 'features/support/world.ts', "import { setWorldConstructor } from '@cucumber/cucumber';")).toBe('test');
   });
 

@@ -215,7 +215,7 @@ export default {
     },
     slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, forWrites: abortEachCall(120_000), transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
     models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },
-    functions: { ...client, ...invokeOnce(http1Handler(910_000)) },
+    functions: { ...client, ...invokeOnce(http1Handler(910_000)), forReads: { fix: client.fix, attempts: 'configured', clients: ['Lambda', 'LambdaClient'] } },
     http2: { ...http2, ...retried },
     modelsHttp2: { ...http2, fix: `set \`${http2Handler(300_000)}\` in the config` },
     functionsHttp2: { ...http2, ...invokeOnce(http2Handler(910_000)) },

@@ -264,7 +264,7 @@ it("advises a fetch for Supabase's client, which clears the finding", () => {
 it('says in words where no duration is known, and puts a crash before a slow call', () => {
   const { fix, tags } = firstVerdict('export function start(url) { fetch(url).then((response) => response.blob()); }');
   expect(fix).toBe(
-    'Add `signal: AbortSignal.timeout(ms)` to this call, with `ms` above the slowest healthy call, since this looks like a file transfer. The time includes reading the body.',
+    'Add `signal: AbortSignal.timeout(ms)` to this call, with `ms` above the slowest healthy call, since this looks like a file transfer or a stream. The time includes reading the body.',
   );
   expect(tags).toEqual(['unhandled error', 'download']);
 });

@@ -34,7 +34,7 @@ import { lendsConnections, returnsSingleConnection } from '../clients/held-conne
 import { readsBodyLater } from '../clients/late-body-reads.ts';
 import { expandAdopter, usesOfClient } from '../clients/uses.ts';
 import { isRemote } from '../model/callees.ts';
-import { runsNoTransaction } from './client-escapes.ts';
+import { mayEscape, runsNoTransaction } from './client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
 
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */
@@ -63,6 +63,7 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   if (facts.onOnlyConnection && callee.operation.is === 'client' && returnsSingleConnection(program, ref)) return facts.onOnlyConnection;
   if (facts.whenBorrowed && lendsConnections(program, ref, facts.whenBorrowed.by)) return facts.whenBorrowed;
   if (facts.onHeldConnection && callsAt(program, ref).some((call) => returnsSingleConnection(program, call))) return facts.onHeldConnection;
+  if (facts.forReads?.clients.includes(callee.name) === true && onlyReads(program, ref)) return facts.forReads;
   if (facts.forWrites && repeatsWrite(program, facts, ref, callee)) return facts.forWrites;
   if (facts.withoutTransactions && callee.operation.is === 'client' && runsNoTransaction(program, ref)) return facts.withoutTransactions;
   const advice = (readsBodyLater(program, facts, ref) ? facts.whenBodyReadLater : variant) ?? facts;
@@ -94,6 +95,13 @@ function repeatsWrite(
   return callsAt(program, ref).some((call) =>
     callees(program, call).some((callee) => isRemote(callee) && effectOf(program, call, callee) !== 'read'),
   );
+}
+
+/** Whether all requests of the client are seen, and each is a read. */
+function onlyReads(program: Program, ref: CallRef): boolean {
+  const requests = callsAt(program, ref).slice(1);
+  const isRead = (call: CallRef): boolean => callees(program, call).some((to) => isRemote(to) && effectOf(program, call, to) === 'read');
+  return requests.length > 0 && requests.every(isRead) && !mayEscape(program, ref);
 }
 
 /** `drizzle(pool)`, `new MysqlDialect({ pool })`. */
@@ -159,11 +167,11 @@ function isFileBody({ unit, id }: Ref): boolean {
 }
 
 /** A form whose fields are all added here, with no file among them. */
-function isFormOfTexts(unit: FileUnit, form: ValueId): boolean {
+export function isFormOfTexts(unit: FileUnit, form: ValueId, isDoubtful?: (field: ValueId) => boolean): boolean {
   const fields = callsOnReceiver(unit, form).filter((call) => ['append', 'set'].includes(unit.methodName(call)));
   const mayBeFile = (id: ValueId): boolean => {
     const name = textOf(unit.value(id)) ?? unit.identifier(unit.callOf(id)?.callee ?? id);
-    return BINARY_BODY.test(spacedWords(name ?? ''));
+    return BINARY_BODY.test(spacedWords(name ?? '')) || isDoubtful?.(id) === true;
   };
   // A third argument is the name of a file.
   return fields.length > 0 && fields.every((call) => call.arguments.length === 2 && !call.arguments.some(({ value }) => mayBeFile(value)));

@@ -13,8 +13,13 @@ export function packageCallWith(program: Program, { unit, call }: CallRef): Call
 }
 
 /** `migrate({ client: pool })`, where `migrate` comes from a package that the catalog lacks. */
-export function isPassedToUnknownPackage(program: Program, creation: CallRef): boolean {
+function isPassedToUnknownPackage(program: Program, creation: CallRef): boolean {
   return clientsPassedTo(program, creation.unit, 'unknown').has(creation.call);
+}
+
+/** Whether code that is not analysed may send requests on the client. */
+export function mayEscape(program: Program, creation: CallRef): boolean {
+  return program.files === undefined ? !staysInFile(program, creation) : isPassedToUnknownPackage(program, creation);
 }
 
 /** The analysed code has no BEGIN statement, and gives the client to no unknown package. */

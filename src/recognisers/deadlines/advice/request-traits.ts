@@ -1,12 +1,23 @@
 /** Collects the evidence from which `long-calls.ts` guesses what a request does: its names, URL, options, body and use of the response. */
 import { uploads, urlOptions } from '../../../catalog/index.ts';
-import { flowsFrom, forwardSlice, lastAliasOf } from '../../../link/dataflow/index.ts';
-import { BINARY_BODY, spacedWords, STREAM_READER } from '../../../link/heuristics/index.ts';
-import { ALIAS, argumentId, literalMembers, nearestFunctionName, OPERATOR, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { flowsFrom, forwardSlice, lastAliasOf, type BackwardQuery } from '../../../link/dataflow/index.ts';
+import { BINARY_BODY, MAY_STORE_FAILURE, spacedWords, STREAM_READER } from '../../../link/heuristics/index.ts';
+import {
+  ALIAS,
+  argumentId,
+  CONTENTS,
+  literalMembers,
+  nearestFunctionName,
+  operands,
+  OPERATOR,
+  usesOfValue,
+} from '../../../link/ir/index.ts';
+import type { FileUnit, Use, ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf, textOf } from '../../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
-import { constantParts } from './advice.ts';
+import { isLog } from '../../errors/index.ts';
+import { constantParts, isFormOfTexts } from './advice.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
 
 /** The evidence about one request. `callee`, `caller` and `urlNames` are formatted by `spacedWords`. */
@@ -38,7 +49,7 @@ interface Option {
 export function traitsOf(program: Program, ref: CallRef): RequestTraits {
   const { unit, call, frame } = ref;
   const args = call.arguments.map(({ value }): Ref => ({ unit, id: value, frame }));
-  const options = args.flatMap((arg) => flattenProperties(program, arg));
+  const options = args.flatMap((arg) => flattenProperties(program, arg)).filter((option) => !holdsChatCards(option));
   const optionsNamed = (names: readonly string[]): readonly Ref[] =>
     options.filter(({ path }) => names.includes(path)).map(({ value }) => value);
   const urls = [...args.slice(0, 1), ...optionsNamed([...urlOptions, 'path', 'text'])];
@@ -54,7 +65,7 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
       const evaluated = program.evaluate(value);
       return `${path}=${evaluated.is === 'constant' ? String(evaluated.value) : ''}`;
     }),
-    sendsBinary: bodies.some((body) => isBinary(body) && !isText(body)),
+    sendsBinary: bodies.some((body) => isBinary(body) && !isText(body) && !isSmallForm(program, ref, body)),
     sendsText: optionsNamed(uploads.bodyOptions).some(isText),
     ...responseUse(program, ref),
   };
@@ -94,10 +105,11 @@ export function isRuntimeData({ unit, id }: Ref): boolean {
 }
 
 /** `chunk`, `await readFile(path)`, `buffer.slice(a, b)`, or a parameter of type `Buffer`. */
-function isBinary({ unit, id }: Ref): boolean {
+function isBinary({ unit, id }: Ref, through: BackwardQuery['edges'] = []): boolean {
+  const namesOf = (one: ValueId): string[] => [...namesInChain(unit, one).slice(-1), ...(typeOrMakerOf(unit, one)?.split('|') ?? [])];
   return flowsFrom(unit, id, {
-    edges: [...ALIAS, 'receiver'],
-    matches: (_, source) => nameAndTypeNames(unit, source).some((name) => BINARY_BODY.test(spacedWords(name))),
+    edges: [...ALIAS, 'receiver', ...through],
+    matches: (_, source) => namesOf(source).some((name) => BINARY_BODY.test(spacedWords(name))),
   }).found;
 }
 
@@ -105,11 +117,31 @@ function isText({ unit, id }: Ref): boolean {
   return textOf(unit.value(id)) !== undefined || unit.callName(unit.callOf(id)) === 'URLSearchParams';
 }
 
-function nameAndTypeNames(unit: FileUnit, id: ValueId): readonly string[] {
+/** A form that is made empty, filled with what is known to be text, and given to nothing but this request. */
+function isSmallForm(program: Program, request: CallRef, { unit, id }: Ref): boolean {
+  const creation = unit === request.unit ? unit.callOf(id) : undefined;
+  if (creation?.construct !== true || creation.arguments.length > 0 || creation.function !== request.call.function) return false;
+  const isSentOnly = usesOfValue(unit, id).filter(({ as }) => as !== 'object').length === 1 && !!libraryCalleeOf(program, request);
+  const isString = (field: Ref): boolean => isText(field) || uploads.texts.has(typeOrMakerOf(unit, field.id) ?? '');
+  const mayBeFile = (field: Ref): boolean => !isString(field) || isBinary(field, [...CONTENTS, ...OPERATOR, 'argument']);
+  return isSentOnly && isFormOfTexts(unit, id, (field) => mayBeFile({ unit, id: field }));
+}
+
+/** `attachments: [{ color: 'red', text }]` */
+function holdsChatCards({ path, value: { unit, id } }: Option): boolean {
+  const list = unit.value(id);
+  const items = path === 'attachments' && list?.kind === 'array' ? operands(unit.facts, list, CONTENTS) : [];
+  const isCard = (item: ValueId): boolean =>
+    literalMembers(unit, item).some((one) => one.kind === 'property' && uploads.cardFields.has(one.key));
+  return items.length > 0 && items.every(isCard) && usesOfValue(unit, id).length === 1;
+}
+
+/** The declared type of a parameter, or the callee of a call. */
+function typeOrMakerOf(unit: FileUnit, id: ValueId): string | undefined {
   const value = unit.value(id);
-  const types = value?.kind === 'parameter' ? unit.function(value.function)?.parameters[value.index]?.type?.text.split('|') : undefined;
+  if (value?.kind === 'parameter') return unit.function(value.function)?.parameters[value.index]?.type?.text;
   const creation = unit.callOf(id);
-  return [...namesInChain(unit, id).slice(-1), ...(types ?? []), ...(creation ? [calleeText(unit, creation)] : [])];
+  return creation && calleeText(unit, creation);
 }
 
 /** `response.arrayBuffer()`, `file.pipe(request)`, `return response.body`. */
@@ -132,8 +164,11 @@ function responseUse(program: Program, ref: CallRef): Pick<RequestTraits, 'reads
     request?.failureIn?.includes('ok') === true
       ? uses.flatMap((use) => (use.as === 'object' && use.property === 'body' ? [use.by] : []))
       : [];
-  const passesBodyOn = forwardSlice(program, unit, bodies, { edges: ['same'] }).ends.some(
-    ({ as }) => as === 'argument' || as === 'return' || as === 'property',
+  const isLogged = (use: Use): boolean =>
+    use.as === 'argument' && isLog(program, unit, use.call) && !MAY_STORE_FAILURE.test(unit.callName(use.call));
+  const isOnlyLogged = (all: readonly Use[]): boolean => all.length > 0 && all.every(isLogged);
+  const passesBodyOn = forwardSlice(program, unit, bodies, { edges: ['same'] }).ends.some((use) =>
+    use.as === 'property' ? !isOnlyLogged(usesOfValue(unit, use.by)) : ['argument', 'return'].includes(use.as) && !isLogged(use),
   );
   // On an observable, `pipe` applies operators.
   const isObservable = unit.facts.imports.some(({ specifier }) => specifier.startsWith('rxjs'));

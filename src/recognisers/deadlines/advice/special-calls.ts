@@ -33,7 +33,7 @@ export function specialCallAt(
   const preconditions = [...TRANSFERS, ...LONG_WAITS].filter((one) => !spared.includes(one));
   for (const call of calls) {
     const violated = violatedByCall(program, call, category, preconditions);
-    if (violated !== undefined) return TRANSFERS.includes(violated.unmet) ? 'transfer' : 'slow';
+    if (violated !== undefined) return category !== 'database' && TRANSFERS.includes(violated.unmet) ? 'transfer' : 'slow';
   }
   return advisedMs(fix) > advisedMs(facts.fix) ? 'slow' : undefined;
 }
