@@ -1,5 +1,11 @@
 /** Dependencies that show a package is written for AWS Lambda. */
-export const lambdaPackages: readonly string[] = ['aws-lambda', '@types/aws-lambda', '@middy/core', '@aws-lambda-powertools/logger'];
+export const lambdaPackages: readonly string[] = [
+  'aws-lambda',
+  '@types/aws-lambda',
+  '@middy/core',
+  '@aws-lambda-powertools/logger',
+  '@architect/functions',
+];
 
 /** Dependencies that show some of a package may run as a server or worker. */
 export const longRunningPackages: readonly string[] = [

@@ -2,6 +2,7 @@
 import { advisedMs, SHARE_OF_LIMIT, SLOW_MS, REQUEST_MS, withDuration } from '../../../src/link/index.ts';
 import type { DeadlineSite, FileSites, NewOption, Note, Remedy, RequestCeiling } from '../../../src/link/program-facts.ts';
 import { duration } from '../core/verdicts.ts';
+import { editWithin } from './function-limit.ts';
 
 type Advice = Pick<Remedy, 'fix' | 'notes' | 'changes' | 'written' | 'needsDuration'>;
 type Site = Pick<DeadlineSite, 'location' | 'functionLimitMs'>;
@@ -27,15 +28,16 @@ export function withCeiling<T extends Advice>(advice: T, ceiling: RequestCeiling
   const { ms, within } = ceiling;
   const timed = (option: NewOption): NewOption =>
     option.value.kind === 'timeout' ? { ...option, value: { ...option.value, advisedMs: ms } } : option;
-  return {
-    ...advice,
-    fix: withDuration(advice.fix, ms),
-    changes: advice.changes?.map((change) => ({ ...change, options: change.options.map(timed) })),
-    ...(within && { notes: [...(advice.notes ?? []), noteOn(within)] }),
-  };
+  const changes = advice.changes?.map((change) => ({ ...change, options: change.options.map(timed) }));
+  const note = within && noteOn(within);
+  const limited = note && { notes: [...(advice.notes ?? []), note], ...editWithin(note, changes) };
+  return { ...advice, fix: withDuration(advice.fix, ms), changes, ...limited };
 }
 
-function noteOn({ kind, ms, location: { path, start } }: NonNullable<RequestCeiling['within']>): Note {
+function noteOn(within: NonNullable<RequestCeiling['within']>): Note {
+  if (within === 'unknown')
+    return { tag: 'unknown limit', text: "This Lambda function's time limit is unknown, so check that the timeout is below it." };
+  const { kind, ms, location } = within;
   const tag = `${duration(ms)} ${kind}`;
-  return { tag, text: `It runs within the ${tag} at ${path}:${start.line}. If healthy calls need longer, raise both.` };
+  return { tag, text: `It runs within the ${tag} at ${location.path}:${location.start.line}. If healthy calls need longer, raise both.` };
 }

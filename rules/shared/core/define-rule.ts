@@ -72,7 +72,7 @@ export type SiteVerdict<MessageId extends string> =
       readonly delayChanges?: readonly DelayChange[] | undefined;
       readonly listenerChange?: ListenerChange | undefined;
       readonly sharedFix?: string | undefined;
-      readonly editNote?: string;
+      readonly editNote?: string | undefined;
       readonly timeoutGroup?: TimeoutGroup;
       readonly usedIn?: readonly string[] | undefined;
       readonly cause?: Location | undefined;

@@ -26,7 +26,7 @@ export default {
     prisma: {
       pooled: 'as-made',
       members: {
-        $transaction: { is: 'transaction', runs: 0, handle: 0, options: [1] },
+        $transaction: { is: 'transaction', runs: 0, handle: 0, options: [1], expires: { option: 'timeout', clientOption: 'transactionOptions.timeout', defaultMs: 5000 } },
         $queryRaw: sql, $queryRawUnsafe: sql, $executeRaw: sql, $executeRawUnsafe: sql,
         $extends: { is: 'value', returns: 'prisma', inherits: true },
         $connect: read,

@@ -52,6 +52,8 @@ export interface TransactionOperation extends OperationBase {
    */
   readonly joined?: true;
   readonly ends?: 'commit' | 'rollback';
+  /** @internal The time limit of a callback in the first argument. The call's option overrides the client's. */
+  readonly expires?: { readonly option: string; readonly clientOption: string; readonly defaultMs: number };
 }
 
 /** Applies a timeout to a promise or function: p-timeout, `AbortSignal.timeout`, cockatiel's `timeout`. */

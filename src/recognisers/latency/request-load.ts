@@ -1,17 +1,17 @@
 /** The HTTP requests that share a lease or a deadline. */
 import { isHttpCategory } from '../../catalog/index.ts';
-import { callsWithin, contains, locate, type FileUnit } from '../../link/ir/index.ts';
-import type { RequestLoad, TimeoutBound } from '../../link/program-facts.ts';
-import type { Program, Ref } from '../../link/values/index.ts';
+import { callsWithin, contains, locate, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import type { RequestLimit, RequestLoad } from '../../link/program-facts.ts';
+import { absent, libraryCalleeOf, optionAt, optionsIncludingUnresolved, shortestAmount } from '../../link/values/index.ts';
+import type { CallRef, Program, Ref } from '../../link/values/index.ts';
 import { entriesIn, functionsOf } from '../../models/entries/index.ts';
-import { outgoingOfCall, outgoingOfFunction, type Outgoing } from '../../models/summaries/index.ts';
+import { callbackOf, outgoingOfCall, outgoingOfFunction, type Outgoing } from '../../models/summaries/index.ts';
 import { boundedOperands, clientOf } from '../deadlines/index.ts';
 import { timingOf } from './body.ts';
 import { boundMs } from './bound.ts';
 import { operandTime } from './call.ts';
 import { timeOfEntry } from './entry-latencies.ts';
 import { boundOfEntry } from './serving/answer-bounds.ts';
-import { hostBound } from './serving/host-bounds.ts';
 import type { Time } from './time.ts';
 
 export function requestLoadOf(program: Program, { ms, requests, untimed }: Time, outgoing: readonly Outgoing[]): RequestLoad {
@@ -26,34 +26,40 @@ export function requestLoadOf(program: Program, { ms, requests, untimed }: Time,
   };
 }
 
-interface BoundedLoad {
-  readonly outer: Pick<TimeoutBound['outer'], 'location' | 'ms'>;
-  readonly load: RequestLoad;
-  readonly isOfPlatform?: boolean;
-}
-
-/** For the timeouts of this file's routes, and for those around its calls. */
-export function loadsUnderDeadlines(program: Program, unit: FileUnit): readonly BoundedLoad[] {
-  const ofEntries = entriesIn(program, unit).flatMap((entry) => {
+/** For the timeouts of this file's routes and transactions, and for those around its calls. */
+export function loadsUnderDeadlines(program: Program, unit: FileUnit): readonly RequestLimit[] {
+  const ofEntries = entriesIn(program, unit).flatMap((entry): RequestLimit | [] => {
     const outer = boundOfEntry(program, unit, entry);
     if (outer === undefined) return [];
     const outgoing = entry.handlers.flatMap((handler) => outgoingOfFunction(program, handler, 'peers'));
-    return {
-      outer,
-      isOfPlatform: hostBound(program, unit, entry)?.ms === outer.ms,
-      load: requestLoadOf(program, timeOfEntry(program, entry), outgoing),
-    };
+    return { ...requestLoadOf(program, timeOfEntry(program, entry), outgoing), within: { ...outer, kind: 'deadline' } };
   });
-  const ofCalls = unit.facts.calls.flatMap((call) =>
-    boundedOperands(program, unit, call).flatMap((bound) => {
-      const ms = boundMs(program, { unit, call }, bound);
-      if (ms === undefined) return [];
-      const operand = { unit, id: bound.operand, frame: undefined };
-      const load = requestLoadOf(program, operandTime(timingOf(program), operand, 0), outgoingOfOperand(program, operand));
-      return { outer: { location: locate(unit, call.span), ms }, load };
-    }),
-  );
-  return [...ofEntries, ...ofCalls];
+  const ofCalls = unit.facts.calls.flatMap((call) => {
+    const around = (id: ValueId | undefined, kind: 'deadline' | 'transaction', ms: number | undefined): RequestLimit[] => {
+      if (id === undefined || ms === undefined) return [];
+      const load = requestLoadOf(program, operandTime(timingOf(program), { unit, id }, 0), outgoingOfOperand(program, { unit, id }));
+      return [{ ...load, within: { kind, location: locate(unit, call.span), ms } }];
+    };
+    return boundedOperands(program, unit, call)
+      .flatMap((bound) => around(bound.operand, 'deadline', boundMs(program, { unit, call }, bound)))
+      .concat(around(call.arguments[0]?.value, 'transaction', transactionMs(program, { unit, call })));
+  });
+  // A deadline ends the work by itself, so only the attempts of one request must fit.
+  return [...ofEntries, ...ofCalls].map((one) => ({
+    ...one,
+    requests: one.attempts,
+    otherCalls: 0,
+    knownMs: one.attempts > 1 ? one.knownMs : 0,
+  }));
+}
+
+function transactionMs(program: Program, ref: CallRef): number | undefined {
+  const { operation, on = absent } = libraryCalleeOf(program, ref) ?? {};
+  if (operation?.is !== 'transaction' || !operation.expires || !callbackOf(program, ref, operation)) return undefined;
+  const own = optionAt(program, optionsIncludingUnresolved(program, ref, operation.options ?? []), operation.expires.option);
+  const ofClient = on.is === 'library' && on.creation ? optionAt(program, on, operation.expires.clientOption) : absent;
+  const written = [own, ofClient].find(({ is }) => is !== 'undefined');
+  return written ? shortestAmount(written) : operation.expires.defaultMs;
 }
 
 function outgoingOfOperand(program: Program, operand: Ref): readonly Outgoing[] {

@@ -35,6 +35,8 @@ it.each([
   expect(fix).toContain(`timeout: ${ms}\``);
   expect(fix.includes('Lower it')).toBe(ms === 30_000);
   expect((suggestion ?? unsafeSuggestion)?.title).toContain(`timeout: ${ms}.`);
+  expect((suggestion ?? unsafeSuggestion)?.title.includes('It runs within the')).toBe(ms < 30_000);
+  expect(unsafeSuggestion?.reason.includes('below 5 s') ?? false).toBe(ms < 5000);
   expect((await fallacies(root, 'fix', '--unsafe')).stdout).not.toMatch(/^new /m);
   const rules = ['require-timeout', 'no-timeout-inversion', 'no-lease-shorter-than-work'].flatMap((rule) => ['--rule', rule]);
   expect((await fallacies(root, 'check', ...rules)).code).toBe(0);
@@ -60,4 +62,53 @@ it.each([
   const { root } = await service(route(body), 'export const load = 1;');
   expect((await fallacies(root, 'check')).stdout).toContain(line);
   expect((await fallacies(root, 'fix')).stdout.match(/^fixed /gm) ?? []).toHaveLength(safe);
+});
+
+const PRISMA = "import { PrismaClient } from '@prisma/client';";
+const SLOW = '{ transactionOptions: { timeout: 20000 } }';
+const transaction = (options = '') =>
+  route(`await db.$transaction(async (tx) => { await load(); await tx.bin.deleteMany(); }, ${options});`);
+
+it.each([
+  ['const db = new PrismaClient();', '', 4000],
+  ['const db = new PrismaClient();', '{ maxWait: 9000 }', 4000],
+  ['const db = new PrismaClient();', '{ timeout: 60000 }', 30_000],
+  ['const db = new PrismaClient();', 'req.options', 30_000],
+  [`const db = new PrismaClient(${SLOW});`, '', 16_000],
+  [`const db = new PrismaClient(${SLOW}).$extends({});`, '', 16_000],
+  [`const db = new PrismaClient(${SLOW});`, '{ timeout: 10000 }', 8000],
+  [`class Db extends PrismaClient { constructor() { super(${SLOW}); } } const db = new Db();`, '', 16_000],
+  ['class Db extends PrismaClient {} const db = new Db();', '', 4000],
+  [`const db = new PrismaClient(); ${route('await load();')}`, '', 30_000],
+])('fits a transaction: %s %s', async (client, options, ms) => {
+  const { findings } = await service(PRISMA + client + transaction(options));
+  const message = findings.find(({ location }) => location.path === 'src/load.ts')?.message ?? '';
+  expect(message).toContain(`timeout: ${ms}\``);
+  expect(message.includes(' s transaction at src/index.ts')).toBe(ms < 30_000);
+});
+
+const serverless = (timeout: number | string) => ({
+  'serverless.yml': JSON.stringify({ provider: 'aws', functions: { a: { handler: 'a.handler', timeout } } }),
+});
+
+it.each([
+  [serverless(1), /^skipped .*below 5 s.*after 1 s/m],
+  [serverless(6), /^skipped .*below 5 s.*after 6 s/m],
+  [serverless(10), /^fixed .*\(8000\).*after 10 s/m],
+  [serverless(60), /^fixed .*\(30000\)\.$/m],
+  [serverless('${env:LIMIT}'), /^fixed .*\(25000\).*limit is unknown/m],
+  [{ 'package.json': '{"dependencies":{"@architect/functions":"^8.1.0"}}' }, /^fixed .*\(25000\).*limit is unknown/m],
+])('plain fix names the limit of a function: %j', async (files, line) => {
+  const code = "export async function handler() { return (await fetch('https://sea.acme.dev/tides')).json(); }";
+  const { root } = await judgedBy('require-timeout', { ...files, 'a.ts': code });
+  expect((await fallacies(root, 'fix')).stdout).toMatch(line);
+});
+
+it.each([
+  ['{ country: req.body[key] });', false],
+  ['{}); break;', true],
+])('calls a for…in a retry only if a success ends it: %s', async (rest, isRetry) => {
+  const loop = `for (const key in req.body) { try { await axios.post('https://b.acme.dev/orders', ${rest} } catch (error) { console.error(error); } }`;
+  const { findings } = await service(route(loop), 'export const load = 1;');
+  expect(findings[0].unsafeSuggestion.reason.includes('the retry')).toBe(isRetry);
 });

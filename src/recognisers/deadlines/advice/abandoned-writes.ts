@@ -99,8 +99,9 @@ function hasCatchCallback(program: Program, { unit, call }: CallRef): boolean {
   }).found;
 }
 
-/** `for (const user of users) post(url, user)`, or `post(url, users[i])` while `i < users.length`. */
-function sendsEachItem({ unit, call }: CallRef, { over, test }: LoopRegion): boolean {
+/** `for (const user of users) post(url, user)`, or `post(url, users[i])` while `i < users.length`. Also a `for…in` that no success ends. */
+function sendsEachItem({ unit, call }: CallRef, { form, body, over, test }: LoopRegion): boolean {
+  if (form === 'for-in' && exitsOf(body, ['break', 'return']).length === 0) return true;
   return flowsFrom(unit, argumentIds(call), {
     edges: [...ALIAS, ...OPERATOR, ...OBJECT, 'member', 'argument', 'receiver'],
     matches: (sent, id) =>
