@@ -96,5 +96,5 @@ export default {
     headers: [],
     evidence: [{ kind: 'proven', result: 'lab/results/anthropic.json#idempotency' }],
   },
-  notes: ['The timeout bounds one attempt, and timeouts are retried. Before 1.20.0 it ends with the headers: a stalled body has no limit but the fetch underneath.'],
+  notes: ['The timeout bounds one attempt, and timeouts are retried. Before 1.20.0 it ends with the headers: a stalled body has no limit but the fetch underneath. Node\'s own fetch gives up on a silent server after 300 s, whatever longer timeout is set.'],
 } as const satisfies LibraryFacts;

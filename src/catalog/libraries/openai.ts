@@ -87,6 +87,7 @@ export default {
         { kind: 'proven', result: 'lab/results/openai.json#retries.client' },
         { kind: 'source', version: '6.49.0', file: 'client.js', says: 'jitter 1 - random() * 0.25' },
         { kind: 'source', version: '6.49.0', file: 'client.js', says: 'retryRequest waits for retry-after-ms or retry-after' },
+        { kind: 'source', version: '7.83.0', file: 'client.js', says: 'above 60 s, retryRequest uses its own backoff instead, as 4.104.0 does' },
       ],
     },
   },
@@ -98,6 +99,7 @@ export default {
   },
   notes: [
     'The timeout bounds one attempt, and timeouts are retried. Before 7.5.0 it ends with the headers, so a stalled body has no limit but the fetch underneath.',
+    'Node\'s own fetch gives up on a silent server after 300 s, whatever longer timeout is set.',
     'Each attempt is billed; the idempotencyKey option sends nothing.',
   ],
 } as const satisfies LibraryFacts;

@@ -34,6 +34,7 @@ import { lendsConnections, returnsSingleConnection } from '../clients/held-conne
 import { readsBodyLater } from '../clients/late-body-reads.ts';
 import { expandAdopter, usesOfClient } from '../clients/uses.ts';
 import { isRemote } from '../model/callees.ts';
+import type { Advised } from '../model/hazard.ts';
 import { mayEscape, runsNoTransaction } from './client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
 
@@ -48,7 +49,7 @@ export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): 
   return { ...advice, noSafeOption: describeNoSafeOption(advice.noSafeOption, libraryCalleeOf(program, ref)?.library.checked) };
 }
 
-function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Advice {
+function chooseAdvice(program: Program, facts: DeadlineFacts, ref: Advised): Advice {
   // `facts` is itself the default advice. Its other fields of advice are alternatives to it.
   if (facts.streamed !== undefined && isStreamed(ref.unit, ref.call))
     return { fix: facts.streamed, notes: [preconditionNotes['no-stream']] };
@@ -69,8 +70,8 @@ function chooseAdvice(program: Program, facts: DeadlineFacts, ref: CallRef): Adv
   const advice = (readsBodyLater(program, facts, ref) ? facts.whenBodyReadLater : variant) ?? facts;
   if (callee.library.category !== 'http') return advice;
   // A client's timeout must suit the slowest of its requests.
-  const uses = callee.operation.is === 'remote-call' ? [] : usesOfClient(program, ref.unit, ref.call);
-  const ms = Math.max(slowRequestMs(program, ref), ...uses.map((use) => slowRequestMs(program, use.ref)));
+  const uses = callee.operation.is === 'remote-call' ? [] : usesOfClient(program, ref.unit, ref.call).map((use) => use.ref);
+  const ms = Math.max(...[ref, ...(ref.injected ?? uses)].map((call) => slowRequestMs(program, call)));
   return ms > advisedMs(advice.fix) ? { ...advice, fix: withDuration(advice.fix, ms) } : advice;
 }
 

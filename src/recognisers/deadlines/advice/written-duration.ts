@@ -4,7 +4,8 @@ import type { DeadlineFacts, DeadlineOption } from '../../../catalog/schema.ts';
 import { unitOfName, withoutUnit } from '../../../link/heuristics/index.ts';
 import type { NewOption, Remedy, WrittenDuration } from '../../../link/program-facts.ts';
 import { isDisablingValue, libraryCalleeOf, optionAt, optionsIncludingUnresolved } from '../../../link/values/index.ts';
-import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
+import type { Abstract, Program } from '../../../link/values/index.ts';
+import type { Advised } from '../model/hazard.ts';
 import { withChanges } from './remedy.ts';
 import { traitsOf } from './request-traits.ts';
 
@@ -23,9 +24,9 @@ export function durationOfOption(program: Program, options: Abstract, option: st
 }
 
 /** `timout`, `timeoutMs` or `queryTimeout`, where the library reads `timeout` or `query_timeout`. */
-export function misspeltDuration(program: Program, facts: DeadlineFacts, ref: CallRef): WrittenDuration | undefined {
+export function misspeltDuration(program: Program, facts: DeadlineFacts, ref: Advised): WrittenDuration | undefined {
   const operation = libraryCalleeOf(program, ref)?.operation;
-  if (operation?.is !== 'client' && operation?.is !== 'remote-call') return undefined;
+  if (operation?.is !== 'client' && (operation?.is !== 'remote-call' || ref.injected !== undefined)) return undefined;
   // Some options act as a timeout only when a flag is set. Otherwise the value may be a logging threshold, too short for a timeout.
   const isDualUse = ({ serves, requires }: DeadlineOption): boolean => serves !== undefined && requires !== undefined;
   const durations = facts.options.filter((row) => row.form === 'duration' && row.coverage !== 'connect' && !isDualUse(row));

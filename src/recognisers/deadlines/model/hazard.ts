@@ -14,13 +14,16 @@ export interface Hazard {
   readonly isGuess?: true;
 }
 
+/** The call that advice is for. `injected` are the requests on a client that a module provides, which no value leads back to. */
+export type Advised = CallRef & { readonly injected?: readonly CallRef[] };
+
 export function hazardAt(unmet: Precondition, unit: FileUnit, span: Span | undefined, name?: string): Hazard {
   return { unmet, place: span && `${unit.path}:${locate(unit, span).start.line}`, name };
 }
 
 /** A hazard of one request, which needs no place if it is the `reported` call. */
-export function hazardOfCall(unmet: Precondition, { unit, call }: CallRef, reported: CallRef, name?: string): Hazard {
-  return hazardAt(unmet, unit, call === reported.call ? undefined : call.span, name);
+export function hazardOfCall(unmet: Precondition, { unit, call }: CallRef, reported: Advised, name?: string): Hazard {
+  return hazardAt(unmet, unit, call === reported.call && reported.injected === undefined ? undefined : call.span, name);
 }
 
 export function noteOn({ unmet, place, name }: Hazard): Note {

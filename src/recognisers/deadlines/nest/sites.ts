@@ -5,22 +5,31 @@ import { classAround, groupBy, locate, type FileUnit } from '../../../link/ir/in
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { callees, libraryRef, type Abstract, type CallRef, type LibraryValue, type Program } from '../../../link/values/index.ts';
+import { adviceAt, withoutEdit } from '../advice/advice.ts';
+import { withNotes } from '../advice/preconditions.ts';
+import type { ResendLookup } from '../advice/resent-writes.ts';
 import { deadlineFromUses, perCallTimeout, type PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { defaultDeadline } from '../model/deadline.ts';
+import type { Advised } from '../model/hazard.ts';
 import { filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { clientModulesIn, moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
 import { instantiatedBy, metadataList } from './providers.ts';
 import { isUnusedProvider, type ClassValue } from './unused-providers.ts';
 
-export function moduleImportSites(program: Program, unit: FileUnit): readonly DeadlineSite[] {
+export function moduleImportSites(program: Program, unit: FileUnit, resendingOf: ResendLookup): readonly DeadlineSite[] {
   return moduleImportsIn(program, unit).flatMap((imported): readonly DeadlineSite[] => {
     const { library, kind, operation, span } = imported;
     const facts = deadlineFacts(library, operation);
     const usage = facts && usageInModule(program, unit, imported);
     if (facts === undefined || usage === undefined) return [];
     const { uses, unknownDeadline } = usage;
+    const injected = uses.map(({ ref }) => ref);
+    const deadline = unknownDeadline ?? deadlineFromRequests(program, operation, uses) ?? defaultDeadline(facts);
+    // The import is no call, so a request stands in for it.
+    const ref = injected[0] && { ...injected[0], injected };
+    const advice = withoutEdit(ref ? adviceAt(program, facts, ref) : facts);
     return [
       {
         ...SITE_DEFAULTS,
@@ -29,14 +38,11 @@ export function moduleImportSites(program: Program, unit: FileUnit): readonly De
         callee: kind,
         packageDirectory: program.binder.packageOf(unit.path),
         library: libraryRef(program, library, unit.path),
-        deadline: unknownDeadline ?? deadlineFromRequests(program, operation, uses) ?? defaultDeadline(facts),
-        related: relatedCalls(
-          uses.map(({ ref }) => ref),
-          'used here',
-        ),
+        deadline,
+        related: relatedCalls(injected, 'used here'),
         uses: uses.length,
-        usedIn: filesOfCalls(uses.map(({ ref }) => ref)),
-        remedy: { fix: facts.fix, notes: facts.notes },
+        usedIn: filesOfCalls(injected),
+        remedy: ref ? withNotes(program, facts, ref, advice, deadline, resendingOf) : advice,
       },
     ];
   });
@@ -75,6 +81,12 @@ export const moduleRequests = defineQuery(
   },
   { key: programOrFile },
 );
+
+/** Adds to `HttpModule.register(…)` the requests on its client. */
+export function withInjectedRequests(program: Program, creation: CallRef): Advised {
+  const requests = [...moduleRequests(program, creation.unit).values()].flat();
+  return { ...creation, injected: requests.filter(({ imported }) => imported.span === creation.call.span).map(({ ref }) => ref) };
+}
 
 function deadlineFromRequests(program: Program, operation: ClientOperation, uses: readonly InjectedUse[]): Deadline | undefined {
   return deadlineFromUses(withCallerTimeouts(program, withTimeouts(program, operation, uses)));

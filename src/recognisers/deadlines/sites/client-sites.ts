@@ -16,10 +16,12 @@ import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
 import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { verifiesSignatures } from '../exemptions/unused-clients.ts';
+import { deadlineFacts } from '../model/callees.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
+import { withInjectedRequests } from '../nest/sites.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
@@ -39,7 +41,11 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const uses = allUses.filter(({ local }) => !local);
   if (allUses.length > 0 && uses.length === 0) return undefined;
   const requests = uses.map((use) => use.ref);
-  const remedy = remedyFor(program, facts, ref, operation.options);
+  // A module has the cautions of its plain import, however it is registered.
+  const listed = callee.library.kinds[callee.on?.kind ?? '']?.listed;
+  const ofModule = listed && deadlineFacts(callee.library, listed);
+  const advised = ofModule ? withInjectedRequests(program, ref) : ref;
+  const remedy = remedyFor(program, facts, advised, operation.options);
   const deadline = clientDeadline(program, client, facts, uses);
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
   const site: DeadlineSite = {
@@ -47,7 +53,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...describeLibraryCall(program, ref, callee.library),
     subject: 'client',
     deadline,
-    ...adjustForBlockingCommands(program, client, uses, withNotes(program, facts, ref, remedy, deadline, resendingOf)),
+    ...adjustForBlockingCommands(program, client, uses, withNotes(program, ofModule ?? facts, advised, remedy, deadline, resendingOf)),
     ...urlEvidenceOf(program, client, deadline),
     ...missingPoolWait(program, client, deadline),
     ...unlimitedHandshake(program, client, facts),

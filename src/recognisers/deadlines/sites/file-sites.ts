@@ -58,7 +58,7 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     }
   }
   const advised = withNeighbouringDurations(program, unit, librarySites);
-  deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit));
+  deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit, resendingOf));
   return {
     deadlines: adjustForRuntime(program, unit, deadlines).map((site) => ({ ...site, remedy: withWarning(site.remedy) })),
     ineffective: ineffective.map(withWarning),

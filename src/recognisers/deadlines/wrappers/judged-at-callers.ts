@@ -3,7 +3,9 @@ import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
 import { functionAndParents, usesOfValue, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
 import type { DeadlineSite } from '../../../link/program-facts.ts';
 import { projectCallees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { perCallOutcome } from '../clients/call-outcome.ts';
 import type { PerCallTimeout } from '../clients/per-call-timeouts.ts';
+import { isRemote } from '../model/callees.ts';
 import { isTimeoutChosenByCaller } from '../model/deadline.ts';
 import { forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
 import { wrappedCallsAt } from './wrapped-calls.ts';
@@ -66,9 +68,15 @@ function allCallersPassTimeout(program: Program, { unit, call }: CallRef): boole
   return (
     callers.length > 0 &&
     callers.every((caller) => {
-      const outcome = resolveForCaller(program, caller, caller.target, forwarded)?.outcome;
+      const resolved = resolveForCaller(program, caller, caller.target, forwarded);
+      if (resolved === undefined) return false;
+      const { ref, callee, outcome } = resolved;
+      const isInjected = outcome.kind === 'unknown' && outcome.seen === 'injected';
+      // An injected signal may have a timer. An injected client is the one being judged, so it proves nothing.
+      if (isInjected && isRemote(callee) && callee.operation.deadline !== undefined)
+        return perCallOutcome(program, ref, callee).kind === 'unknown';
       // An unresolved argument counts, unless it has a fallback without a timeout.
-      return outcome?.kind === 'set' || (outcome?.kind === 'unknown' && outcome.otherwise === undefined);
+      return outcome.kind === 'set' || (outcome.kind === 'unknown' && outcome.otherwise === undefined);
     })
   );
 }
