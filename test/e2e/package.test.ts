@@ -183,7 +183,7 @@ describe('the package, installed alone from a git URL', () => {
     saveExample('codemod.mts', 'docs/api.md', cwd);
     expect(node(path.join(root, 'node_modules/typescript7/bin/tsc'), '-p', cwd).stdout).toBe('');
     expect(execFileSync(process.execPath, ['dist/codemod.mjs'], { cwd, encoding: 'utf8' })).toBe('2 before, 0 after\n');
-    expect(readFileSync(path.join(cwd, 'src/a.ts'), 'utf8')).toContain('fetch(url, { signal: AbortSignal.timeout(5000) })');
+    expect(readFileSync(path.join(cwd, 'src/a.ts'), 'utf8')).toContain('fetch(url, { signal: AbortSignal.timeout(30000) })');
   });
 
   it('carries the Terraform parser', () => {

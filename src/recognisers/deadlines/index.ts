@@ -21,6 +21,6 @@ export { wrappedCallsAt } from './wrappers/wrapped-calls.ts';
 export { clientNameAt } from './sites/client-name.ts';
 export { runsInLambda } from './sites/runtime.ts';
 export { isSlowByNature } from './advice/special-calls.ts';
-export { moduleRequests } from './nest/sites.ts';
+export { injectedRequests, moduleRequests } from './nest/sites.ts';
 export { withoutTimeout } from './sites/calls-left.ts';
 export type { Resending } from './advice/resent-writes.ts';

@@ -2,11 +2,11 @@
 import { isHttpCategory } from '../../catalog/index.ts';
 import { callsWithin, contains, locate, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { RequestLimit, RequestLoad } from '../../link/program-facts.ts';
-import { absent, libraryCalleeOf, optionAt, optionsIncludingUnresolved, shortestAmount } from '../../link/values/index.ts';
+import { absent, amountOf, libraryCalleeOf, optionAt, optionsIncludingUnresolved } from '../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../link/values/index.ts';
 import { entriesIn, functionsOf } from '../../models/entries/index.ts';
 import { callbackOf, outgoingOfCall, outgoingOfFunction, type Outgoing } from '../../models/summaries/index.ts';
-import { boundedOperands, clientOf } from '../deadlines/index.ts';
+import { boundedOperands } from '../deadlines/index.ts';
 import { timingOf } from './body.ts';
 import { boundMs } from './bound.ts';
 import { operandTime } from './call.ts';
@@ -16,7 +16,7 @@ import type { Time } from './time.ts';
 
 export function requestLoadOf(program: Program, { ms, requests, untimed }: Time, outgoing: readonly Outgoing[]): RequestLoad {
   const sent = outgoing.filter(({ waited, callee }) => waited && isHttpCategory(callee.library.category));
-  const refs = sent.flatMap(({ ref, hops, callee }) => [ref, ...hops, clientOf(program, callee.on)?.creation ?? []].flat());
+  const refs = sent.flatMap(({ ref, hops }) => [ref, ...hops]);
   return {
     places: refs.map(({ unit, call }) => locate(unit, call.span)),
     requests: untimed?.requests ?? 1,
@@ -59,7 +59,7 @@ function transactionMs(program: Program, ref: CallRef): number | undefined {
   const own = optionAt(program, optionsIncludingUnresolved(program, ref, operation.options ?? []), operation.expires.option);
   const ofClient = on.is === 'library' && on.creation ? optionAt(program, on, operation.expires.clientOption) : absent;
   const written = [own, ofClient].find(({ is }) => is !== 'undefined');
-  return written ? shortestAmount(written) : operation.expires.defaultMs;
+  return written ? amountOf(written) : operation.expires.defaultMs;
 }
 
 function outgoingOfOperand(program: Program, operand: Ref): readonly Outgoing[] {

@@ -44,6 +44,14 @@ describe.each(['', 'HttpModule', 'HttpModule.register({})', 'HttpModule.register
         expect(messages[0]).not.toMatch(lacks);
       }
     });
+
+    it('fits a transaction only if all requests run inside it', async () => {
+      const work = "async () => { await firstValueFrom(this.http.get('https://a.example.com/rates')); }";
+      const code = `import { PrismaClient } from '@prisma/client'; const db = new PrismaClient();
+        ${service(imported, [`db.$transaction(${work}, { timeout: 10000 })`])}`;
+      expect((await messagesOn(code.replace(/async read.*/, ''))).join()).toMatch(/timeout: 8000\b.*10 s transaction/);
+      expect((await messagesOn(code)).join()).toMatch(/timeout: 30000\b/);
+    });
   },
 );
 

@@ -80,6 +80,11 @@ it.each([
   [`class Db extends PrismaClient { constructor() { super(${SLOW}); } } const db = new Db();`, '', 16_000],
   ['class Db extends PrismaClient {} const db = new Db();', '', 4000],
   [`const db = new PrismaClient(); ${route('await load();')}`, '', 30_000],
+  ['const db = new PrismaClient();', '{ timeout: req.query.all ? 120000 : 7000 }', 30_000],
+  ['const db = new PrismaClient();', '{ timeout: Number(process.env.LIMIT ?? 7000) }', 30_000],
+  [`const db = new PrismaClient(); ${transaction()}`, '', 4000],
+  [`const db = new PrismaClient(); ${transaction()}`, '{ timeout: 20000 }', 16_000],
+  [`const db = new PrismaClient(); ${transaction()} ${route('await load();')}`, '', 30_000],
 ])('fits a transaction: %s %s', async (client, options, ms) => {
   const { findings } = await service(PRISMA + client + transaction(options));
   const message = findings.find(({ location }) => location.path === 'src/load.ts')?.message ?? '';

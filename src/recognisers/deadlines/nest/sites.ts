@@ -11,7 +11,6 @@ import type { ResendLookup } from '../advice/resent-writes.ts';
 import { deadlineFromUses, perCallTimeout, type PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { defaultDeadline } from '../model/deadline.ts';
-import type { Advised } from '../model/hazard.ts';
 import { filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { clientModulesIn, moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
@@ -82,10 +81,10 @@ export const moduleRequests = defineQuery(
   { key: programOrFile },
 );
 
-/** Adds to `HttpModule.register(…)` the requests on its client. */
-export function withInjectedRequests(program: Program, creation: CallRef): Advised {
-  const requests = [...moduleRequests(program, creation.unit).values()].flat();
-  return { ...creation, injected: requests.filter(({ imported }) => imported.span === creation.call.span).map(({ ref }) => ref) };
+/** The requests on the client of the `HttpModule` or `HttpModule.register(…)` at this span. */
+export function injectedRequests(program: Program, unit: FileUnit, [start]: ModuleImport['span']): readonly CallRef[] {
+  const requests = [...moduleRequests(program, unit).values()].flat();
+  return requests.filter(({ imported }) => imported.unit === unit && imported.span[0] === start).map(({ ref }) => ref);
 }
 
 function deadlineFromRequests(program: Program, operation: ClientOperation, uses: readonly InjectedUse[]): Deadline | undefined {

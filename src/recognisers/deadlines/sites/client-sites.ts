@@ -21,7 +21,7 @@ import { clientCreatedAt, transportClientOf, type Client } from '../model/client
 import { toDeadline } from '../model/deadline.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
-import { withInjectedRequests } from '../nest/sites.ts';
+import { injectedRequests } from '../nest/sites.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
@@ -44,7 +44,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   // A module has the cautions of its plain import, however it is registered.
   const listed = callee.library.kinds[callee.on?.kind ?? '']?.listed;
   const ofModule = listed && deadlineFacts(callee.library, listed);
-  const advised = ofModule ? withInjectedRequests(program, ref) : ref;
+  const advised = ofModule ? { ...ref, injected: injectedRequests(program, ref.unit, ref.call.span) } : ref;
   const remedy = remedyFor(program, facts, advised, operation.options);
   const deadline = clientDeadline(program, client, facts, uses);
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
