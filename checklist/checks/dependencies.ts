@@ -47,8 +47,9 @@ const MAX_HOPS = 3;
 /** Chains of synchronous calls are known to their end, short, and free of cycles. */
 export function chains({ system, allServices }: Reviewed): readonly Evidence[] {
   const named = new Map(allServices.map((service) => [service.name, service]));
-  const between = system.chains.map(({ services, cycle, at }) => {
+  const between = system.chains.map(({ services, cycle, inferred, at }) => {
     const [path, first] = [services.join(' → '), named.get(services[0] ?? '')];
+    if (inferred) return unknown(at, `A request seems to ${cycle ? 'loop' : 'pass'} through ${path}.`, first);
     if (cycle) return breaks('call-cycle', at, `Services wait for each other in a cycle: ${path}.`, first);
     const note = `${path} is ${count(services.length - 1, 'call')} deep.`;
     return services.length - 1 > MAX_HOPS ? breaks('long-chain', at, note, first) : holds(at, note, first);
@@ -61,7 +62,17 @@ export function chains({ system, allServices }: Reviewed): readonly Evidence[] {
       if (isOpen) return [unknown(at, `${service.name} calls ${peer.name}, whose own calls are not known.`, service)];
       return peer.kind === 'service' ? [] : [holds(at, `The chain from ${service.name} ends at ${peer.name}.`, service)];
     });
-  return [...between, ...ends];
+  const open = system.edges.flatMap((edge) => {
+    const { service, peer, at } = edge;
+    const own = system.hops.filter((hop) => hop.edge === edge);
+    const onward = own.length > 0 ? system.hops.filter((hop) => hop.edge.service.name === peer.name && hop.entry?.by !== 'schedule') : [];
+    const loops = system.chains.some(({ cycle, services }) => cycle && services.includes(service.name) && services.includes(peer.name));
+    if (!loops && own.some(({ entry }) => entry?.by === 'request') && onward.some((hop) => hop.edge.peer.name === service.name))
+      return unknown(at, `${service.name} and ${peer.name} call each other, but no request was seen to loop.`, service);
+    const isLost = onward.some(({ entry }) => entry === undefined) || (onward.length > 0 && own.some(({ routes }) => routes.length === 0));
+    return isLost ? unknown(at, `Which calls ${peer.name} makes for a request from ${service.name} is not known.`, service) : [];
+  });
+  return [...between, ...ends, ...open];
 }
 
 /** Every peer is identified, and traced to the entry points that fail with it. */

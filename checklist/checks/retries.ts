@@ -1,7 +1,9 @@
 /** Checks of the retries that the rules skip or tolerate: library defaults, broker redelivery and mesh retries. */
 import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Location } from '../../src/link/program-facts.ts';
-import type { ConsumerModel, DependencyModel, Line, ServiceModel } from '../../src/system/index.ts';
+import type { ConsumerModel, DependencyModel, Hop, Line, ServiceModel } from '../../src/system/index.ts';
+import { dependencyRows } from '../dependencies/dependency-rows.ts';
+import { edgeOfHop } from '../dependencies/edge-of-hop.ts';
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence, Retry } from '../model/review.ts';
@@ -174,8 +176,28 @@ function meshConditions({ service, peer, meshRoute, at: call }: DependencyModel)
   return breaks('permanent-retry', at, `The mesh retries ${service.name} → ${peer.name} after status ${permanent.join(', ')}.`, service);
 }
 
-/** The mesh does not repeat what the code already repeats. */
+/** No request is retried at two layers, in one service or along a chain. */
 export function retryLayers(reviewed: Reviewed): readonly Evidence[] {
+  return [...layersOfEdges(reviewed), ...layersOfChains(reviewed)];
+}
+
+/** Whether the attempts multiply depends on how the service between them passes an error on, so this asks. */
+function layersOfChains({ system, sites, deadlineAt }: Reviewed): readonly Evidence[] {
+  const rows = [...dependencyRows({ ...system, dependencies: system.hops.map(edgeOfHop) }, sites, deadlineAt).values()];
+  const retried = system.hops.filter(
+    ({ edge }, index) => retriedByMesh(edge) || rows[index]?.retries.some(({ attempts }) => attempts !== 1),
+  );
+  const nameOf = ({ service, peer }: DependencyModel): string => `${service.name} → ${peer.name}`;
+  return system.edges.flatMap((edge) => {
+    const reached = new Set<Hop['entry']>(retried.flatMap((hop) => (hop.edge === edge ? hop.routes : [])));
+    for (const entry of reached) for (const hop of system.hops) if (hop.entry === entry) for (const route of hop.routes) reached.add(route);
+    const later = retried.find(({ entry }) => reached.has(entry))?.edge;
+    return later ? unknown(edge.at, `${nameOf(edge)} is retried, and waits for ${nameOf(later)}, which is retried too.`, edge.service) : [];
+  });
+}
+
+/** The mesh does not repeat what the code already repeats. */
+function layersOfEdges(reviewed: Reviewed): readonly Evidence[] {
   const nested = new Set(reviewed.sites.flatMap(({ nests }) => nests).map(({ call }) => siteKey(call.location)));
   return [...reviewed.rows].flatMap(([dependency, { retries, latency, meshAttempts }]) => {
     const { service, peer, meshRoute, calls } = dependency;

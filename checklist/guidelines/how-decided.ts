@@ -16,7 +16,7 @@ const CHECKS: Readonly<Record<CheckName, string>> = {
   bulkheads: 'A shared limiter with a concurrency limit is credited.',
   callsUnderLocks: 'No call to another service is awaited under a lock.',
   capacity: 'Each workload has at least two replicas, a memory limit and, in a cluster, a disruption budget.',
-  chains: 'Each chain of synchronous calls is traced to its end. A cycle fails, and so does a chain of more than three calls.',
+  chains: 'Each request is followed from route to route. It fails if it loops back, or is more than three calls deep.',
   consumers: 'A message that keeps failing is set aside, and none is lost or handled twice at once.',
   decisionRecords: 'The date written in at least one decision record is within the decisionRecordDays setting.',
   deregistration: 'Each server drains on its stop signal, and accepts requests until it has left the load balancer.',

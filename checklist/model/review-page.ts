@@ -165,7 +165,7 @@ export interface DependencyUser {
 
 /** The sites of one kind, whatever their verdict. Columns and wording may change. */
 export interface PageTable {
-  /** `retries` or `locks`. Later releases may add others. */
+  /** `chain`, `retries` or `locks`. Later releases may add others. */
   readonly id: string;
   readonly guideline: number;
   readonly title: string;

@@ -123,6 +123,8 @@ export interface TopicFlow {
 export interface Chain {
   readonly services: readonly string[];
   readonly cycle: boolean;
+  /** One of its calls is not proved to reach the next service or route. It fails no item. */
+  readonly inferred?: true;
 }
 
 /** One kind of failure, however many places show it. */

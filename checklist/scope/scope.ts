@@ -10,6 +10,7 @@ export const NO_SYSTEM: SystemModel = {
   edges: [],
   topics: [],
   chains: [],
+  hops: [],
   requests: [],
   stores: [],
   blindSpots: [],

@@ -2,8 +2,10 @@ import { record } from '../base/recording.ts';
 import type { Deployment } from '../deployment/index.ts';
 import type { FileSites } from '../link/index.ts';
 import type { Topology } from '../recognisers/index.ts';
+import { chainsOf } from './chains.ts';
 import { connectionsOf } from './dependencies.ts';
-import { chainsOf, failsWith, requestsOf } from './graph.ts';
+import { failsWith, requestsOf } from './graph.ts';
+import { hopsOf } from './hops.ts';
 import { joinServices } from './joins/index.ts';
 import { topicsOf } from './messaging.ts';
 import type { Decisions, SystemData } from './model.ts';
@@ -42,14 +44,16 @@ export function buildSystem(input: SystemInput): SystemData {
   const dependencies = connections
     .filter(({ peer }) => peer !== DIRECT_CALLERS)
     .map((connection) => ({ ...connection, failsWith: failsWith(connection, requests) }));
-  const { edges, unjoined } = joinServices(services, dependencies, input, servicesAt);
+  const { edges, joins, unjoined } = joinServices(services, dependencies, input, servicesAt);
+  const hops = hopsOf(edges, joins, services, input.topology);
   return {
     services,
     attribution,
     dependencies,
     edges,
     topics: topicsOf(connections),
-    chains: chainsOf(connections),
+    chains: chainsOf(hops),
+    hops,
     requests: requests.filter(({ routes }) => routes.length > 0),
     stores,
     contexts: record((path: string, start: number, end: number) => input.topology.contextOf(path, [start, end])),

@@ -1,7 +1,8 @@
 /** Matches URL paths against routes. */
 import type { GatewayRoute, MeshRoute } from '../deployment/index.ts';
-import { GAP } from './endpoints.ts';
-import type { EntryModel } from './model.ts';
+import type { PeerCall } from '../recognisers/index.ts';
+import { GAP, resolveEndpoint } from './endpoints.ts';
+import type { EntryModel, Environment } from './model.ts';
 
 function segmentsOf(path: string): readonly string[] {
   return path.split('/').filter((segment) => segment !== '');
@@ -10,14 +11,87 @@ function segmentsOf(path: string): readonly string[] {
 /** The routes that serve a path. A base URL may hold the prefix of a router, so the longest matching ending wins. */
 export function routesServing(path: string, entries: readonly EntryModel[]): readonly EntryModel[] {
   const requested = segmentsOf(path);
+  const scoreOf = (routes: readonly string[]): number => Math.max(0, ...routes.map((route) => matchScore(segmentsOf(route), requested)));
+  // Of two equal matches, that of a full path beats that of a path within a router.
   const scored = entries
     .filter(({ by }) => by === 'request')
-    .map((entry) => ({
-      entry,
-      score: Math.max(0, ...[...entry.paths, ...entry.ownPaths].map((route) => matchScore(segmentsOf(route), requested))),
-    }));
+    .map((entry) => ({ entry, score: Math.max(scoreOf(entry.paths) + 0.5, scoreOf(entry.ownPaths)) }));
   const best = Math.max(1, ...scored.map(({ score }) => score));
   return scored.filter(({ score }) => score === best).map(({ entry }) => entry);
+}
+
+/** The handlers among `entries` that a call reaches while `caller` waits for it. Undefined if its path or method does not tell. */
+export function routesCalled(
+  call: PeerCall,
+  caller: EntryModel | undefined,
+  environment: Environment,
+  entries: readonly EntryModel[],
+): readonly EntryModel[] | undefined {
+  const served = entries.filter((entry) => entry.by === 'request' && mayAccept(entry, call));
+  if (call.category === 'rpc' || call.transport) return firstFilled(served.filter((entry) => isMethodCalled(entry, call)));
+  const { path } = resolveEndpoint(call.address, environment);
+  const prefix = path.replace(new RegExp(`${GAP}+$`), '');
+  const isOpen = prefix !== path;
+  const below = (starts: readonly string[]): readonly EntryModel[] =>
+    served.filter(({ paths }) => paths.some((route) => starts.some((start) => isBelow(route, start))));
+  const incoming = caller?.paths.map((own) => `${prefix}/${own}`) ?? [];
+  const matched = routesServing(path, served);
+  const hasPrefix = segmentsOf(prefix).length > 0;
+  if (isOpen && caller && isMount(caller))
+    return firstFilled(below(incoming), prefix.endsWith('/') ? matched : [], below(hasPrefix ? [prefix] : []));
+  if (call.address.some((part) => part.kind === 'unresolved' && part.isIncomingPath === true)) {
+    const sameMethod = served.filter((entry) => mayAccept(entry, { ...call, method: call.method ?? methodOf(caller?.name ?? '') }));
+    return firstFilled(incoming.flatMap((own) => routesServing(own, sameMethod)));
+  }
+  // What follows a segment without a slash is a query.
+  const beforeQuery = hasPrefix && !prefix.endsWith('/') ? routesServing(prefix, served) : [];
+  const mounts = served.filter((entry) => isMount(entry) && entry.paths.some((start) => isBelow(path, start)));
+  return firstFilled(beforeQuery, matched, mounts) ?? (hasPrefix ? [] : undefined);
+}
+
+/** Where the path is unknown: the caller's own route, or else any, if the caller is a mount or its service faces the outside. */
+export function likelyRoutes(caller: EntryModel | undefined, isFront: boolean, entries: readonly EntryModel[]): readonly EntryModel[] {
+  const mayReachAny = isFront || (caller !== undefined && isMount(caller));
+  const served = entries.filter(({ by }) => mayReachAny && by === 'request');
+  return firstFilled(served.filter(({ name, isMiddleware }) => !isMiddleware && name === caller?.name)) ?? served;
+}
+
+/** The middleware that waits for a call, and that the file of one of these routes registers before it. */
+export function middlewareBefore(routes: readonly EntryModel[], entries: readonly EntryModel[]): readonly EntryModel[] {
+  return entries
+    .filter(({ isMiddleware, waitsFor }) => isMiddleware && waitsFor.size > 0)
+    .filter(({ location: at }) => routes.some(({ location }) => location.path === at.path && location.start.offset > at.start.offset));
+}
+
+function firstFilled(...lists: readonly (readonly EntryModel[])[]): readonly EntryModel[] | undefined {
+  return lists.find(({ length }) => length > 0);
+}
+
+function methodOf(routeName: string): string | undefined {
+  return /\b(get|post|put|patch|delete) /i.exec(routeName)?.[1]?.toUpperCase();
+}
+
+/** A GET does not reach the POST route of the same path. */
+function mayAccept({ name, otherNames }: EntryModel, { effect, method }: PeerCall): boolean {
+  const accepts = (own: string): boolean =>
+    method === undefined || method === 'HEAD' ? effect === 'unknown' || (own === 'GET') === (effect === 'read') : own === method;
+  return [name, ...otherNames].map(methodOf).some((own) => own === undefined || accepts(own));
+}
+
+/** Stubs and servers differ in the case of a method's name. */
+function isMethodCalled({ name, handlerName = name, paths }: EntryModel, { callee }: PeerCall): boolean {
+  const lastWord = (text: string): string | undefined => text.toLowerCase().split(/[ .]/).at(-1);
+  return paths.length === 0 && [name, handlerName].map(lastWord).includes(lastWord(callee));
+}
+
+/** It serves every path below its own: `app.use('/goods', …)`, `app.all('/goods/*', …)`. */
+function isMount({ name, paths }: EntryModel): boolean {
+  return /\buse \//.test(name) || paths.some((path) => path.includes('*'));
+}
+
+function isBelow(path: string, start: string): boolean {
+  const segments = segmentsOf(path);
+  return segmentsOf(start.replace(/[{(.]*\*.*/, '')).every((segment, index) => isParameter(segment) || segment === segments[index]);
 }
 
 /** 0 for no match. Literal segments count more than parameters. */

@@ -143,7 +143,7 @@ describe('joins by address', () => {
     const to = (name: string): string => `${proxy}app.use(createProxyMiddleware({ target: process.env.${name}_URL }));`;
     const review = await reviewOf({ ...server('web', to('USERS')), ...server('users', to('WEB')) });
     expect(edges(review)).toEqual(['users -> web?', 'web -> users?']);
-    expect(review.chains).toEqual([]);
+    expect(review.chains?.filter(({ inferred }) => !inferred)).toEqual([]);
     for (const id of ['1.6', '2.1', '2.4']) expect(['fail', 'pass', 'n/a']).not.toContain(itemOf(review, id).verdict);
   });
 

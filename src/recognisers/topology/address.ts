@@ -111,6 +111,7 @@ function addressAt(program: Program, ref: Ref, depth: number): Address {
   // A validated copy of the environment keeps the names: `env.ORDERS_URL`.
   const name = ref.unit.identifier(ref.id) ?? '';
   if (VARIABLE_NAME.test(name)) return [{ kind: 'variable', name }];
+  if (name === 'originalUrl') return [{ kind: 'unresolved', isIncomingPath: true }];
   const stored = storedAddress(program, ref, depth + 1);
   if (isNamed(stored)) return stored;
   const configured = setting(configurationKey(ref) ?? injectedName(program, ref));

@@ -63,7 +63,7 @@ export type AddressPart =
   | { readonly kind: 'text'; readonly text: string; readonly rivals?: readonly Address[] }
   | { readonly kind: 'variable'; readonly name: string; readonly fallback?: Address }
   /** `setting` is the configuration key or injection token that it is read from. */
-  | { readonly kind: 'unresolved'; readonly setting?: string };
+  | { readonly kind: 'unresolved'; readonly setting?: string; readonly isIncomingPath?: true };
 
 /** A remote call or the construction of a client. A call in a wrapper appears once for each caller that gives it an address. */
 export interface PeerCall {
@@ -95,6 +95,8 @@ export interface PeerCall {
   /** The construction of its client. */
   readonly client: Location | undefined;
   readonly address: Address;
+  /** For a wrapper that knows the host, and leaves the path to its callers. */
+  readonly byCaller?: readonly Pick<PeerCall, 'origin' | 'address'>[];
   /** Its client has, or may have, an option that turns TLS on whatever the URL says. */
   readonly tlsOption: 'on' | 'absent' | 'unknown';
   readonly effect: PlainEffect;

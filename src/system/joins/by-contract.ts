@@ -34,8 +34,13 @@ export function joinByContract(context: JoinContext): readonly Join[] {
       inferred: true,
       kind: ['pattern', 'grpc', 'trpc'].includes(sender.kind) ? 'sync' : 'async',
       via: describe(sender),
+      ...(sender.kind === 'pattern' && { handlers: ends.filter((end) => end.service === to && handles(end, sender)).map(originOf) }),
     })),
   );
+}
+
+function handles({ side, name }: End, sender: End): boolean {
+  return side === 'receives' && name !== undefined && sender.name !== undefined && matchesTopic(name, sender.name);
 }
 
 function describe({ kind, name, key = '', clientNames }: End): string {

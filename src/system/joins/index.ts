@@ -18,10 +18,10 @@ export function joinServices(
   dependencies: readonly DependencyModel[],
   input: SystemInput,
   servicesAt: SystemModel['servicesAt'],
-): { readonly edges: readonly DependencyModel[]; readonly unjoined: readonly BlindSpot[] } {
+): { readonly edges: readonly DependencyModel[]; readonly joins: readonly Join[]; readonly unjoined: readonly BlindSpot[] } {
   const { topology, packageOf } = input;
   const services = all.filter(({ kind }) => kind !== 'unassigned');
-  if (services.length < 2) return { edges: dependencies, unjoined: [] };
+  if (services.length < 2) return { edges: dependencies, joins: [], unjoined: [] };
   const servers = services.filter(
     ({ kind, files }) => (kind !== 'worker' && kind !== 'job') || [...files].some((path) => topology.linksIn(path).ports.length > 0),
   );
@@ -43,7 +43,7 @@ export function joinServices(
       elsewhere.get(service),
     ),
   );
-  return { edges, unjoined: unjoinedMessages(joins, context) };
+  return { edges, joins, unjoined: unjoinedMessages(joins, context) };
 }
 
 /** An all-in-one server contains most of the code of the services that it replaces. */

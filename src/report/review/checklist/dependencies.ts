@@ -15,10 +15,13 @@ export function dependencyBlocks({ pageDependencies = [] }: Review, visible: num
   return [grid(HEAD, rows.slice(0, visible)), rest.length > 0 ? fold(`${rest.length} more`, grid(HEAD, rest)) : ''];
 }
 
-export function foldedTable({ title, columns, rows }: PageTable, markup: Markup): string {
+/** The chain stays open: it is short, and a terminal cannot unfold it. */
+export function foldedTable({ id, title, columns, rows }: PageTable, markup: Markup): string {
   const printed = rows.map(({ places, cells }) => ({
     cells: [places.map(markup.place).join(markup.lineBreak), ...cells.map((cell) => withCodeSpans(cell, markup))],
   }));
+  const grid = markup.grid(['Where', ...columns], printed);
+  if (id === 'chain') return `${markup.paragraph(markup.text(title))}\n\n${grid}`;
   const total = rows.flatMap(({ places }) => places).length;
-  return markup.fold(`${title} (${count(total, 'place')})`, markup.grid(['Where', ...columns], printed));
+  return markup.fold(`${title} (${count(total, 'place')})`, grid);
 }

@@ -1,0 +1,123 @@
+import { expect, it } from 'vitest';
+import { analyse } from '../../src/engine/analyse.ts';
+import type { Review } from '../../src/index.ts';
+import { runCli } from '../support/run-cli.ts';
+import { scratch } from '../support/scratch.ts';
+import { failures, get, itemOf, retrying, reviewOf, route, server, type Files } from './support.ts';
+
+const chainsOf = ({ chains = [] }: Review) => chains.map(({ services, inferred }) => services.join(' ') + (inferred ? '?' : '')).sort();
+const tableOf = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'chain');
+const asks = (url: string, path = '/next', method = 'get') => route(path, get(url), method);
+const typed = (name: string, code: string): Files => ({ ...server(name, "import './code.ts';"), [`${name}/code.ts`]: code });
+const behind = {
+  ...server('stock', route('/goods/level', get('http://pricing/about', 20_000)) + route('/recount', get('http://ledger/about', 40_000))),
+  ...server('pricing'),
+  ...server('ledger'),
+};
+const web = server('web', asks('http://stock/goods/level'));
+
+it.each([
+  ['a literal path', asks('http://stock/goods/level')],
+  ['a query', asks('http://stock/goods/level${query(req)}')],
+  ['a forwarded URL', asks('http://stock${req.originalUrl}', '/goods', 'use')],
+  ['a wildcard', asks('http://stock${req.url}', '/goods/*', 'all')],
+  ['a prefix', asks('http://stock/goods${req.path}', '/api', 'use')],
+  ['one forwarded route', asks('http://stock${req.originalUrl}', '/goods/level')],
+])('follows %s to its routes alone, and compares their timeouts', async (_, code) => {
+  const review = await reviewOf({ ...behind, ...server('web', code) });
+  expect(chainsOf(review)).toEqual(['stock ledger', 'web stock pricing']);
+  expect(failures(review, '1.2')).toEqual(['GET /goods/level in stock can take 20 s, but the timeout in web is 1 s.']);
+});
+
+it('takes the path from each caller of a wrapper', async () => {
+  const code = `const ask = (path) => ${get('http://stock${path}')};\n${route('/a', "ask('/goods/level')")}${route('/b', "ask('/recount')")}`;
+  const review = await reviewOf({ ...behind, ...server('web', code), ...server('till', asks('http://web/a')) });
+  expect(chainsOf(review)).toEqual(['till web stock pricing', 'web stock ledger']);
+});
+
+it.each([
+  ['another route', asks('http://pricing/about')],
+  ['another method', asks('http://pricing/about', '/about', 'post')],
+  ['a call that is not awaited', `app.get('/about', (req, res) => { void ${get('http://pricing/about')}; res.end(); });`],
+  [
+    'the same path in a router',
+    `const sub = express.Router(); app.use('/mail', sub); ${asks('http://pricing/about', '/about').replace('app', 'sub')}`,
+  ],
+])('makes no chain of %s', async (_, code) => {
+  const review = await reviewOf({ ...server('web', asks('http://stock/about')), ...server('stock', code), ...server('pricing') });
+  expect(chainsOf(review)).toContain('web stock');
+  expect(tableOf(review)).toBeUndefined();
+});
+
+it('infers a chain through middleware', async () => {
+  const code = `app.use(async (req, res, next) => { await ${get('http://users/about')}; next(); });${route('/goods/level', '1')}`;
+  expect(chainsOf(await reviewOf({ ...web, ...server('stock', code), ...server('users') }))).toContain('web stock users?');
+});
+
+it('marks a long inferred chain, which fails nothing', async () => {
+  const names = ['web', 'stock', 'pricing', 'ledger', 'audit'];
+  const files = names.map((name, at) =>
+    server(name, at < 4 ? asks(`\${process.env.${String(names[at + 1]).toUpperCase()}_URL}/next`) : ''),
+  );
+  const review = await reviewOf(Object.fromEntries(files.flatMap((one) => Object.entries(one))));
+  expect(tableOf(review)?.title).toBe(`Longest chain of calls inferred: ${names.join(' → ')}`);
+  expect(['fail', 'pass']).not.toContain(itemOf(review, '2.4').verdict);
+});
+
+it.each([
+  ['/next', 'fail'],
+  ['/about', 'partial'],
+])('judges services that call each other at %s: %s', async (path, verdict) => {
+  const review = await reviewOf({ ...server('a', asks(`http://b${path}`)), ...server('b', asks(`http://a${path}`)) });
+  expect(itemOf(review, '2.4').verdict).toBe(verdict);
+});
+
+it('ends where twelve services all call each other', async () => {
+  const names = Array.from({ length: 12 }, (_, index) => `s${String(index)}`);
+  const code = route('/next', `Promise.all([${names.map((name) => get(`http://${name}/next`)).join()}])`);
+  const review = await reviewOf(Object.fromEntries(names.flatMap((name) => Object.entries(server(name, code)))));
+  expect(review.chains?.filter(({ cycle }) => cycle)).toHaveLength(66);
+});
+
+it.each([
+  ['/next', 'partial'],
+  ['/about', 'pass'],
+])('judges retries in two services, the first of %s: %s', async (path, verdict) => {
+  const retries = (url: string) => retrying(get(url)) + route('/next', 'load()');
+  const review = await reviewOf({ ...server('a', retries(`http://b${path}`)), ...server('b', retries('http://c/about')), ...server('c') });
+  expect(itemOf(review, '3.6').verdict).toBe(verdict);
+});
+
+const nest = (members: string) => `import { Controller, Get } from '@nestjs/common'; import { firstValueFrom } from 'rxjs';
+  import { ClientGrpc, ClientProxy, GrpcMethod, MessagePattern } from '@nestjs/microservices';
+  @Controller() export class Main { constructor(private client: ClientProxy, private grpc: ClientGrpc) {} ${members} }`;
+const handlers = (mark: (name: string) => string, separator = '') =>
+  `${mark('level')} async level() { return await ${get('http://pricing/about')}; }${separator}
+  ${mark('recount')} async recount() { return await ${get('http://ledger/about')}; }`;
+const grpc = "import * as grpc from '@grpc/grpc-js'; const proto = grpc.loadPackageDefinition(definition);";
+
+it.each([
+  [
+    'a NestJS pattern',
+    nest("@Get('a') a() { return this.client.send({ cmd: 'stock.level' }, {}); }"),
+    nest(handlers((name) => `@MessagePattern({ cmd: 'stock.${name}' })`)),
+  ],
+  [
+    'a pattern given to a wrapper',
+    nest("@Get('a') a() { return this.ask('stock.level'); } ask(name) { return firstValueFrom(this.client.send(name, {})); }"),
+    nest(handlers((name) => `@MessagePattern('stock.${name}')`)),
+  ],
+  [
+    'a gRPC method',
+    `${grpc} const stub = new proto.Stock(address, grpc.credentials.createInsecure()); stub.Level({}, done);`,
+    `${grpc} new grpc.Server().addService(proto.Stock.service, { ${handlers(() => '', ',')} });`,
+  ],
+])('follows %s to its handler', async (_, sender, receiver) => {
+  const review = await reviewOf({ ...behind, ...typed('web', sender), ...typed('stock', receiver) });
+  expect(chainsOf(review)).toEqual(['stock ledger', 'stock pricing', 'web stock pricing?']);
+});
+
+it.each(['md', 'html', 'summary'])('prints the safeguards of each hop as %s', async (format) => {
+  const { stdout } = await runCli(['review', '--format', format], { cwd: scratch({ '.git/': '', ...behind, ...web }), analyse });
+  expect(stdout).toMatch(/web → stock → pricing[^]*stock → pricing, in[^]*20 s[^]*no\s+breaker\s+seen/);
+});
