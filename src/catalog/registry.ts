@@ -94,6 +94,7 @@ import ethers6_ from './libraries/ethers-6.ts';
 import expoServerSdk_ from './libraries/expo-server-sdk.ts';
 import exponentialBackoff_ from './libraries/exponential-backoff.ts';
 import express_ from './libraries/express.ts';
+import expressHttpProxy_ from './libraries/express-http-proxy.ts';
 import falAiClient_ from './libraries/fal-ai-client.ts';
 import fastify_ from './libraries/fastify.ts';
 import fastifyPlugin_ from './libraries/fastify-plugin.ts';
@@ -139,6 +140,7 @@ import heyApiFetch_ from './libraries/hey-api-fetch.ts';
 import hokifyAgenda_ from './libraries/hokify-agenda.ts';
 import hono_ from './libraries/hono.ts';
 import httpProxy_ from './libraries/http-proxy.ts';
+import httpProxyMiddleware_ from './libraries/http-proxy-middleware.ts';
 import hubspot_ from './libraries/hubspot.ts';
 import huggingfaceInference_ from './libraries/huggingface-inference.ts';
 import imapflow_ from './libraries/imapflow.ts';
@@ -543,6 +545,7 @@ export const libraries: readonly LibraryFacts[] = [
   expoServerSdk_,
   exponentialBackoff_,
   express_,
+  expressHttpProxy_,
   falAiClient_,
   fastify_,
   fastifyPlugin_,
@@ -588,6 +591,7 @@ export const libraries: readonly LibraryFacts[] = [
   hokifyAgenda_,
   hono_,
   httpProxy_,
+  httpProxyMiddleware_,
   hubspot_,
   huggingfaceInference_,
   imapflow_,

@@ -12,7 +12,7 @@ export default {
   checked: '12.1.1',
   exports: {
     MessagePattern: 'message', EventPattern: 'message', GrpcMethod: 'request', GrpcStreamMethod: 'request', ClientProxy: 'ClientProxy', ClientKafka: 'ClientProxy', ClientTCP: 'ClientProxy', ClientRedis: 'ClientProxy', ClientRMQ: 'ClientProxy', ClientNats: 'ClientProxy', ClientMqtt: 'ClientProxy',
-    ClientProxyFactory: 'ClientProxyFactory',
+    ClientProxyFactory: 'ClientProxyFactory', ClientGrpc: 'ClientProxy', ClientGrpcProxy: 'ClientProxy',
   },
   kinds: {
     message: { call: { is: 'handler', entry: 'message', runs: 'decorated' } },
@@ -23,8 +23,10 @@ export default {
       members: {
         send,
         emit: { is: 'remote-call', effect: 'write', judged: 'client', delivers: 'message' },
+        getService: { is: 'value', returns: 'stub' },
       },
     },
+    stub: { members: { '*': { is: 'remote-call', effect: 'by-name', judged: 'call', deadline: 'grpc', options: [2], observable: true } } },
   },
   brokers: [{ name: 'NestJS transport', publish: { topic: firstArgument, synchronous: ['emit'] }, consume: { topic: firstArgument, ack: 'unknown', ...setOnBroker } }],
   baseError: 'unknown',
@@ -36,6 +38,25 @@ export default {
       },
       options: [],
       fix: 'add `.pipe(timeout(5000))` to its result',
+    },
+    grpc: {
+      byDefault: {
+        kind: 'none',
+        evidence: [{ kind: 'proven', result: 'lab/results/nestjs-microservices.json#deadlines.grpc.byDefault' }],
+      },
+      options: [
+        {
+          path: 'deadline',
+          at: 'call',
+          form: 'absolute',
+          unit: 'ms',
+          coverage: 'call',
+          off: ['Infinity'],
+          evidence: [{ kind: 'proven', result: 'lab/results/nestjs-microservices.json#deadlines.grpc.options[deadline]' }],
+        },
+      ],
+      fix: 'add `.pipe(timeout(5000))` to its result',
+      notes: [{ tag: 'gRPC stream', text: 'If the method streams, allow for the longest healthy wait for a reply.' }],
     },
   },
   // send and emit hand a packet over once: what reconnects is the transport.

@@ -34,6 +34,8 @@ export interface RemoteCallOperation extends OperationBase {
   readonly clientAt?: { readonly argument: number; readonly option: string };
   /** The call starts a stream, subscription, WebSocket, long poll or blocking command, which a deadline would interrupt. */
   readonly stream?: boolean;
+  /** The result is a cold observable, of one reply or of a stream. Nothing is sent until it is subscribed to. */
+  readonly observable?: true;
   /** A blocking or subscribing command (BLPOP, SUBSCRIBE), whose connection needs no deadline. */
   readonly blocking?: boolean;
   /**
@@ -106,6 +108,8 @@ export interface ClientOperation extends OperationBase {
     /** The URL may name a local file. */
     readonly mayBeFile?: true;
   };
+  /** The client is middleware, which sends each request of its route to the address in this place. */
+  readonly forwardsTo?: { readonly argument: number } | { readonly option: string };
   /** Where an existing client may be passed in. The existing client then owns the socket, so its deadline is the one that is checked. */
   readonly adopts?: { readonly argument?: number; readonly option?: string };
   /** The option that holds an underlying client, which sends the requests. Its deadline applies if the new client sets none. */

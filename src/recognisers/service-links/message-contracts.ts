@@ -60,7 +60,7 @@ function aliasedConstructions(program: Program, unit: FileUnit, { methods }: Mes
 function isOfLibrary(program: Program, ref: CallRef, library: RegExp): boolean {
   return callees(program, ref).some((callee) =>
     callee.is === 'operation'
-      ? library.test(callee.library.id)
+      ? library.test(callee.library.id) && !('observable' in callee.operation)
       : callee.is !== 'function' && ref.unit.facts.imports.some(({ specifier }) => library.test(specifier)),
   );
 }

@@ -53,7 +53,8 @@ function grpcControllers(program: Program, unit: FileUnit): readonly Contract[] 
 /** The stubs that the file makes, and its calls on stubs that are made anywhere. */
 function grpcClients(program: Program, unit: FileUnit): readonly Contract[] {
   const calls = operationsIn(program, unit, 'remote-call').flatMap(({ call, callee }) => {
-    const creation = callee.library.category === 'rpc' ? clientOf(program, callee.on)?.creation : undefined;
+    const nestStub = callee.operation.observable && callee.on?.creation;
+    const creation = callee.library.category === 'rpc' ? clientOf(program, callee.on)?.creation : nestStub;
     return grpc('sends', creation && stubName(program, creation.unit, creation.call), unit, call.span);
   });
   return [...calls, ...unit.facts.calls.flatMap((call) => grpc('sends', stubName(program, unit, call), unit, call.span))];

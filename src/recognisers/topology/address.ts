@@ -47,6 +47,14 @@ export function clientAddress(program: Program, creation: CallRef, position: num
   return given === UNRESOLVED ? inOptions : given;
 }
 
+/** The target of proxy middleware, followed by the unknown path of the incoming request. */
+export function forwardedAddress(program: Program, ref: CallRef, place: { argument: number } | { option: string }): Address {
+  const options = argument(program, ref, -1) ?? absent;
+  const given = 'option' in place ? memberRef(program, options, (key) => key === place.option) : argumentRef(ref, place.argument);
+  const target = typeof given === 'object' ? addressAt(program, given, 0) : UNRESOLVED;
+  return isNamed(target) ? [...target, ...text('/'), ...UNRESOLVED] : UNRESOLVED;
+}
+
 /** The address among the options of a client. */
 export function addressIn(program: Program, options: Abstract): Address {
   const found = optionObjects(program, options).map((one) => addressOption(program, one));

@@ -18,7 +18,7 @@ import { argument, callees, libraryCalleeOf, previousCallInChain } from '../../l
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
 import { isClockOperation } from '../../models/clock/index.ts';
-import { classifyHealthPath, handlerName, nameOfEntry, webhooksIn, type Entry } from '../../models/entries/index.ts';
+import { classifyHealthPath, handlerName, mountedProxies, nameOfEntry, webhooksIn, type Entry } from '../../models/entries/index.ts';
 import { latencyOfEntry } from '../latency/index.ts';
 import { handlerDependencies } from '../liveness/index.ts';
 import { returnsFailedItems } from '../messaging/index.ts';
@@ -44,12 +44,19 @@ export function reachOfEntry(
     loop && handlers.flatMap((fn) => callsRunNow(unit, fn.function)).filter(({ span }) => !contains(loop.span, span)),
   );
   const isInside = (edge: Edge): boolean => !outside.has(edge.call);
+  // A proxy from a factory is anchored at the call that supplies its target.
+  const mounted = (call ? mountedProxies(program, { unit, call }) : []).flatMap((made) =>
+    made.frame?.call ? [made.call, made.frame.call] : made.call,
+  );
   const over = (follows: (edge: Edge) => boolean): ReadonlySet<PeerCall> =>
     new Set(
-      [...callsReached(program, handlers, (edge) => isInside(edge) && follows(edge), onBindings)].flatMap((one) => anchored.get(one) ?? []),
+      [...mounted, ...callsReached(program, handlers, (edge) => isInside(edge) && follows(edge), onBindings)].flatMap(
+        (one) => anchored.get(one) ?? [],
+      ),
     );
   const reaches = over(() => true);
-  const waitsFor = reaches.size === 0 ? reaches : over(({ waited }) => waited);
+  const forwarded = [...reaches].filter(({ isForwarded }) => isForwarded);
+  const waitsFor = reaches.size === 0 ? reaches : new Set([...over(({ waited }) => waited), ...forwarded]);
   const latency = latencyOfEntry(program, unit, entry);
   const routes = routesOf(program, unit, entry);
   const [name = displayName(unit, entry), ...otherNames] = routes.map((route) => route.name);
@@ -76,10 +83,11 @@ export function reachOfEntry(
     reaches,
     waitsFor,
     unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,
-    // The time that a binding takes is not known.
-    latency: latency?.end === 'known' && [...waitsFor].some(({ binding }) => binding) ? { ...latency, end: 'unknown' } : latency,
+    // The time that a binding or a proxy takes is not known.
+    latency:
+      latency?.end === 'known' && [...waitsFor].some((one) => one.binding ?? one.isForwarded) ? { ...latency, end: 'unknown' } : latency,
     isHealthRoute: by === 'request' && !onlyWrites([name, ...otherNames]) && isHealthRoute(unit, entry, served),
-    isMiddleware: routes.length + paths.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
+    isMiddleware: routes.length + paths.length + mounted.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
     checksDependency: record(() => handlers.some((handler) => handlerDependencies(program, handler).dependencies.length > 0)),
     returnsFailedItems: by === 'message' && handlers.some((handler) => returnsFailedItems(program, handler)),

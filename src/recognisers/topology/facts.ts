@@ -90,6 +90,8 @@ export interface PeerCall {
   readonly packageDirectory?: string | undefined;
   /** Set for NestJS microservices. `token` is the name that a client is registered or injected by. */
   readonly transport?: { readonly side: 'client' | 'server' | 'unknown'; readonly token: string | undefined };
+  /** Proxy middleware sends it, so the incoming request waits for it without an `await`. */
+  readonly isForwarded?: true;
   /** The SDK class of its client: `SQSClient`. */
   readonly clientClass: string | undefined;
   /** The construction of its client. */

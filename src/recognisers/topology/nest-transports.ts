@@ -1,7 +1,7 @@
 /** The transports of NestJS microservices, on the client's and on the server's side. */
 import { nestTransports as nest, type Product } from '../../catalog/index.ts';
 import { callsNamed, contains, locate, type FileUnit } from '../../link/ir/index.ts';
-import { argument, optionAt, type CallRef, type Program } from '../../link/values/index.ts';
+import { argument, libraryCalleeOf, optionAt, type CallRef, type Program } from '../../link/values/index.ts';
 import { serversIn, transportOf, type Setup } from '../../models/entries/index.ts';
 import { importedFrom, productNamed } from '../../models/summaries/index.ts';
 import { memberRef } from '../retries/index.ts';
@@ -38,6 +38,8 @@ export function servesDirectly(program: Program, unit: FileUnit): boolean {
 
 /** What identifies the client of `this.orders.send(…)`: its construction, or the token that it is injected by. */
 export function proxyOf(program: Program, { unit, call }: CallRef, creation: CallRef | undefined): Partial<PeerCall> {
+  const stub = creation && libraryCalleeOf(program, creation);
+  if (creation && stub?.name === 'getService') return proxyOf(program, creation, stub.on?.creation);
   const receiver = unit.receiverId(call);
   const token = receiver === undefined ? undefined : injectedName(program, { unit, id: receiver });
   return { client: creation && locate(creation.unit, creation.call.span), transport: { side: 'client', token } };

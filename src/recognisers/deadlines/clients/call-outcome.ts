@@ -59,7 +59,7 @@ function receiverOutcome(program: Program, ref: CallRef, callee: RemoteCallee, c
   if (callee.on === undefined) return absentOutcome;
   const facts = deadlineFacts(callee.library, callee.operation);
   const isDeclaredPerCall = callee.library.declared?.some((path) => path.join('.') === callee.on?.kind) === true && facts !== undefined;
-  const mayBeConfiguredElsewhere = callee.on.injected && facts?.options.length !== 0 && !isDeclaredPerCall;
+  const mayBeConfiguredElsewhere = callee.on.injected && facts?.options.length !== 0 && !isDeclaredPerCall && !callee.operation.observable;
   if (mayBeConfiguredElsewhere) return { kind: 'unknown', reason: `${callee.library.title} is injected`, seen: 'injected' };
   if (facts === undefined) return absentOutcome;
   const defaults = libraryDefaultsOutcome(program, callee.on, facts, ref);

@@ -8,6 +8,7 @@ import type { RemoteCallee } from '../model/callees.ts';
 import { hostIsSetting } from '../model/settings.ts';
 import { isTimeoutAddedToOptions, setIndirectly } from '../options/indirect-options.ts';
 import { targetsLoopback } from './local-targets.ts';
+import { awaitsOneReply } from './observables.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { isReportedAtCallers } from './reported-at-callers.ts';
 import { holdsUpEntry, mayLackCallback } from './unawaited-calls.ts';
@@ -26,6 +27,8 @@ export function callExemption(program: Program, ref: CallRef, callee: RemoteCall
   if (mayLackCallback(program, ref, callee, facts)) return { kind: 'unknown', reason: 'no callback is known to wait for it' };
   if (isTimeoutAddedToOptions(program, ref, facts)) return setIndirectly;
   if (isRacedByCallers(program, ref)) return racedByCallers;
+  if (callee.operation.observable && !awaitsOneReply(program, ref))
+    return { kind: 'unknown', reason: 'no code is seen to wait without a limit for a single reply' };
   if (isUnderWatchdog(program, ref)) return { kind: 'unknown', reason: 'a timer that ends the process bounds the wait' };
   if (isReportedAtCallers(program, ref, callee))
     return { kind: 'unknown', reason: 'it is reported at its callers', seen: 'importer-exempts' };

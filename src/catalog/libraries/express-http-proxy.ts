@@ -1,0 +1,48 @@
+import type { LibraryFacts } from '../schema.ts';
+
+const results = 'lab/results/express-http-proxy.json';
+
+export default {
+  id: 'express-http-proxy',
+  title: 'express-http-proxy',
+  packages: ['express-http-proxy'],
+  category: 'http',
+  checked: '2.1.2',
+  exports: { '.': 'create', default: 'create' },
+  kinds: {
+    create: { call: { is: 'client', returns: 'middleware', options: [1], deadline: 'request', forwardsTo: { argument: 0 } } },
+    middleware: { call: { is: 'remote-call', effect: 'unknown', judged: 'client' } },
+  },
+  baseError: 'unknown',
+  deadlines: {
+    request: {
+      byDefault: { kind: 'none', evidence: [{ kind: 'proven', result: `${results}#deadlines.request.byDefault` }] },
+      options: [
+        {
+          path: 'timeout',
+          at: 'client',
+          form: 'duration',
+          unit: 'ms',
+          coverage: 'headers',
+          off: [0],
+          evidence: [{ kind: 'proven', result: `${results}#deadlines.request.options[timeout]` }],
+        },
+        {
+          path: 'proxyTimeout',
+          at: 'client',
+          form: 'duration',
+          unit: 'ms',
+          coverage: 'headers',
+          ineffective: 'proxyTimeout is an option of http-proxy-middleware; here it is called timeout',
+          evidence: [{ kind: 'proven', result: `${results}#deadlines.request.options[proxyTimeout]` }],
+        },
+      ],
+      fix: 'set `timeout: 30000` in the options',
+      notes: [{ tag: 'started response', text: 'If the target stalls after its response has started, the client may still hang.' }],
+      suggest: { option: 'timeout', value: 'ms', argument: 1, requires: ['small-payloads'] },
+    },
+  },
+  unstated: {
+    retries: { is: 'none', evidence: [{ kind: 'proven', result: `${results}#unstated.retries` }] },
+  },
+} as const satisfies LibraryFacts;

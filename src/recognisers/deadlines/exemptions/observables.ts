@@ -1,0 +1,69 @@
+/** Recognises how the observable of an RPC is consumed. Only that tells a single reply from a stream, or from a call that is never sent. */
+import { callersOf } from '../../../link/callgraph/index.ts';
+import { callsBehind, search } from '../../../link/dataflow/index.ts';
+import { argumentIds, methodCalls, usesOfValue, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { filesMentioning, projectCallees, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { entriesIn } from '../../../models/entries/index.ts';
+import { importedFrom } from '../../../models/summaries/index.ts';
+import { boundAround } from '../timers/bounds.ts';
+import { isExportedOrStored } from './unused-clients.ts';
+
+type Step = { readonly unit: FileUnit; readonly use: Use };
+
+const WAITS: readonly string[] = ['firstValueFrom', 'lastValueFrom', 'toPromise'];
+const COLLECTS: readonly string[] = ['toArray', 'reduce', 'scan'];
+/** NestJS answers these with the last value. The result of `Sse` or `GrpcMethod` may be a stream. */
+const ANSWERS_ONCE: readonly string[] = ['Get', 'Post', 'Put', 'Patch', 'Delete', 'All', 'Query', 'Mutation', 'ResolveField'];
+
+const stepsFrom = (unit: FileUnit, id: ValueId | undefined): readonly Step[] => usesOfValue(unit, id).map((use) => ({ unit, use }));
+const isOfRxjs = ({ unit, call }: CallRef): boolean => importedFrom(unit, call.callee)?.startsWith('rxjs') === true;
+
+/** `await stub.notify(order)` sends nothing, because `await` does not subscribe. */
+export function isNeverSubscribed({ unit, call }: CallRef): boolean {
+  const isSame = ({ use }: Step): boolean => use.as === 'same' && stepsFrom(unit, use.by).length === 0 && !isExportedOrStored(unit, use.by);
+  return !isExportedOrStored(unit, call.result) && stepsFrom(unit, call.result).every(isSame);
+}
+
+/** Whether some code waits for one reply, with no timeout on the way. A call that is passed an observable uploads a stream. */
+export const awaitsOneReply = defineQuery(
+  (program: Program, { unit: home, call: sent }: CallRef): boolean => {
+    const { calls: sources } = callsBehind(home, argumentIds(sent), { edges: ['receiver'] });
+    if (sources.some((call) => isOfRxjs({ unit: home, call })) || hasTimeoutInterceptor(program, program.binder.packageOf(home.path)))
+      return false;
+    return search(stepsFrom(home, sent.result), {
+      key: ({ use }) => use,
+      next: (step) => nextSteps(program, step),
+      matches: ({ unit, use }) => {
+        if (use.as !== 'return') return 'call' in use && WAITS.includes(unit.callName(use.call));
+        return entriesIn(program, unit).some(({ what, handlers }) => ANSWERS_ONCE.includes(what) && handlers[0]?.function === use.function);
+      },
+    }).found;
+  },
+  { key: (_program, { call }) => call },
+);
+
+function nextSteps(program: Program, { unit, use }: Step): readonly Step[] {
+  const after = (ref: CallRef): readonly Step[] => (boundAround(program, ref.unit, ref.call) ? [] : stepsFrom(ref.unit, ref.call.result));
+  if ('by' in use) return stepsFrom(unit, use.by);
+  if (!('call' in use)) {
+    const operator = unit.passedTo(use.function)?.call;
+    return use.as === 'return'
+      ? (operator ? [{ unit, call: operator }].filter(isOfRxjs) : callersOf(program, { unit, function: use.function })).flatMap(after)
+      : [];
+  }
+  const ref = { unit, call: use.call };
+  const operators = argumentIds(use.call).map((id) => unit.callName(unit.callOf(id)));
+  if (operators.some((name) => name === 'timeout' || COLLECTS.includes(name))) return [];
+  if (unit.callName(use.call) === 'pipe' || isOfRxjs(ref)) return after(ref);
+  return use.as === 'argument'
+    ? projectCallees(program, ref).flatMap((fn) => stepsFrom(fn.unit, fn.unit.function(fn.function)?.parameters[use.index]?.value))
+    : [];
+}
+
+/** `next.handle().pipe(timeout(ms))`. Which routes it covers is not traced. */
+const hasTimeoutInterceptor = defineQuery((program: Program, home: string): boolean =>
+  unitsOf(program, filesMentioning(program, 'intercept'))
+    .filter(({ path }) => program.binder.packageOf(path) === home)
+    .some((unit) => methodCalls(unit, 'handle').some(({ call }) => boundAround(program, unit, call) !== undefined)),
+);
