@@ -10,6 +10,7 @@ const ITEM_OF_QUESTION: Readonly<Record<string, string | undefined>> = {
   'carry-on': '1.5',
   timeouts: '1.1',
   exhaustion: '2.2',
+  breakers: '2.1',
   transactions: '2.6',
   'runs-twice': '3.4',
   'lost-work': '3.8',

@@ -1,6 +1,7 @@
 /** Checks of the rows of the dependency table, and of the graph that they form. */
 import type { DependencyModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
+import { splitByCaller } from '../dependencies/split-by-caller.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from './evidence.ts';
 
@@ -17,23 +18,23 @@ export function transport({ system, judgements }: Reviewed): readonly Evidence[]
 
 /** Every synchronous call to another service goes through a breaker. Databases, caches and brokers are not counted. */
 export function breakers({ system }: Reviewed): readonly Evidence[] {
-  const services = system.dependencies.filter(
-    ({ kind, peer, relaysRequests = false }) =>
-      relaysRequests || (kind === 'sync' && ['service', 'external', 'unknown'].includes(peer.kind)),
+  const needsOne = ({ kind, peer, relaysRequests = false }: DependencyModel): boolean =>
+    relaysRequests || (kind === 'sync' && ['service', 'external', 'unknown'].includes(peer.kind));
+  // No failure may rest on an inferred edge, so those come from the connections behind the table's rows.
+  const bare = system.dependencies.filter((one) => needsOne(one) && one.breaker.state === 'none');
+  const failed = new Set(bare.flatMap(({ calls }) => calls));
+  const rows = splitByCaller(system.edges).filter(
+    (row) => needsOne(row) && !(row.breaker.state === 'none' && row.calls.some((call) => failed.has(call))),
   );
-  return services.map((dependency) => {
-    const {
-      service,
-      peer,
-      breaker: { state, at },
-    } = dependency;
-    const calls = `${service.name} calls ${peer.name}`;
-    if (state === 'none' && !mayDelayRequests(dependency)) {
-      return unknown(at, `${calls}, and no request was seen to wait for it.`, service);
-    }
-    if (state === 'none') return breaks('no-breaker', at, `${calls} with no circuit breaker seen.`, service);
-    if (state === 'unknown') return unknown(at, `Whether ${calls} through a circuit breaker is not known.`, service);
-    return holds(at, `${calls} ${state === 'mesh' ? 'with outlier detection in the mesh' : 'through a circuit breaker'}.`, service);
+  return [...bare, ...rows].map((dependency) => {
+    const { service, peer, breaker, inferred } = dependency;
+    const { state, at, text } = breaker;
+    const calls = `${service.name} ${inferred ? 'seems to call' : 'calls'} ${peer.name}`;
+    if (text !== undefined && state !== 'unknown') return holds(at, `${calls} with ${text}.`, service);
+    if (text !== undefined) return unknown(at, `${calls} with ${text}. Whether that stops all calls in an outage is not known.`, service);
+    if (!bare.includes(dependency)) return unknown(at, `${calls}; whether it uses a circuit breaker is not known.`, service);
+    if (!mayDelayRequests(dependency)) return unknown(at, `${calls}, and no request was seen to wait for it.`, service);
+    return breaks('no-breaker', at, `${calls} with no circuit breaker seen.`, service);
   });
 }
 

@@ -16,6 +16,7 @@ import { nestedTimeouts, timeLimits } from './time-limits.ts';
 /** The checks that checklist items refer to by name. Each reads the system model and returns evidence, as a rule does for one file. */
 export const checks = {
   blastRadius,
+  breakers,
   bulkheads,
   callsUnderLocks,
   capacity,
@@ -40,11 +41,6 @@ export const checks = {
   retryLayers,
   retryLimits,
   timeLimits,
-  breakers: withInferredRequests(
-    breakers,
-    'whether it uses a circuit breaker',
-    ({ kind, peer }) => kind === 'sync' && peer.kind !== 'cache',
-  ),
   chains: withInferredRequests(chains, 'where that chain ends', ({ kind, peer }) => kind === 'sync' && peer.kind === 'unknown'),
   transport: withInferredConnections(transport),
 } satisfies Record<CheckName, (reviewed: Reviewed) => readonly Evidence[]>;

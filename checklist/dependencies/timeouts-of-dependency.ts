@@ -33,7 +33,8 @@ function timeoutOf(deadline: Deadline): TimeoutFacts {
         text:
           deadline.byCaller === true
             ? `set by the caller (${COVERS[deadline.coverage]})`
-            : textOf(deadline.coverage, deadline.ms, deadline.how),
+            : (deadline.requestMs ? `${duration(deadline.requestMs)} (the request), ` : '') +
+              textOf(deadline.coverage, deadline.ms, deadline.how),
       };
     case 'default':
       return {

@@ -147,6 +147,8 @@ export interface PageDependency {
   /** At least one of its calls has none. */
   readonly lacksTimeout?: true;
   readonly retries: string;
+  /** Names its circuit breaker, if one was seen. */
+  readonly breaker?: string;
   readonly at: Place;
   /** The services that use it. */
   readonly users?: readonly DependencyUser[];

@@ -2,10 +2,10 @@
 import { CLIENT_PACKAGES } from '../../src/base/client-packages.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import type { DeadlineSite, RetryConstruct } from '../../src/link/program-facts.ts';
-import type { DependencyModel } from '../../src/system/index.ts';
 import { isInUnusedCode } from '../dependencies/deciding-sites.ts';
 import { LEFT_TO_URL, tracedDependencies, type TracedDependency } from '../dependencies/dependency-rows.ts';
 import { retriesFor } from '../dependencies/retries-of-dependency.ts';
+import { splitByCaller } from '../dependencies/split-by-caller.ts';
 import { timeoutsOf } from '../dependencies/timeouts-of-dependency.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { AffectedEntryPoints, DependencyUser, PageDependency, Retry, ServiceDependency } from '../model/review.ts';
@@ -45,26 +45,6 @@ function isUnusedTarget({ dependency, deadlines, untraced }: TracedDependency): 
   return dependency.peer.isUnresolved === true && untraced.length === 0 && deadlines.length > 0 && deadlines.every(isInUnusedCode);
 }
 
-/** Calls to unresolved addresses may go anywhere, so each calling file stands for a peer of its own. */
-function splitByCaller(edges: readonly DependencyModel[]): readonly DependencyModel[] {
-  const paths = [...new Set(edges.flatMap(({ peer, calls }) => (peer.isUnresolved ? calls.map(({ origin }) => origin.path) : [])))];
-  const shortName = (path: string): string =>
-    path
-      .split('/')
-      .map((_, index, parts) => parts.slice(-index - 1).join('/'))
-      .find((end) => !end.startsWith('index.') && !paths.some((other) => other !== path && `/${other}`.endsWith(`/${end}`))) ?? path;
-  return edges.flatMap((edge) =>
-    edge.peer.isUnresolved && edge.calls.length > 0
-      ? [...groupBy(edge.calls, ({ origin }) => origin.path)].map(([path, calls]) => ({
-          ...edge,
-          calls,
-          failsWith: new Set([...edge.failsWith].filter(({ waitsFor }) => calls.some((call) => waitsFor.has(call)))),
-          peer: { ...edge.peer, name: `Host called by ${shortName(path)}` },
-        }))
-      : edge,
-  );
-}
-
 function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries: string): PageDependency {
   const all = [...new Set(uses.flatMap((use) => use.deadlines))];
   const used = all.filter((site) => !isInUnusedCode(site));
@@ -85,11 +65,15 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
   const rest = byClient === undefined || untimed ? reason : unplaced[0];
   const timeout = [byClient ?? values, rest].filter(Boolean).join('; elsewhere ');
   const [{ row, dependency }] = uses;
+  const breakers = uses.flatMap(
+    ({ dependency: { breaker, service } }) => breaker.text?.concat(uses.length > 1 ? ` in ${service.name}` : '') ?? [],
+  );
   return {
     name: row.peer,
     timeout: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`,
     ...(untimed && { lacksTimeout: true }),
     retries,
+    ...(breakers.length > 0 && { breaker: cellOf(breakers) }),
     // Where the calls differ, the first one may have a timeout.
     at: untimed && (!isAllUntimed || reason !== undefined) ? placeOf(untimed.location) : (row.at[0] ?? placeOf(dependency.at)),
     users: usersOf(uses, new Set(judged)),
@@ -133,7 +117,8 @@ function timeoutText(site: DeadlineSite): readonly string[] {
   if (isInUnusedCode(site)) return ['timeout not checked: no server code was seen to use it'];
   if (deadline.kind === 'unknown' && deadline.open === 'url') return [UNLESS_URL];
   if (deadline.kind === 'unknown' && deadline.elsewhere === true) return ['timeout left to its callers'];
-  if (deadline.kind === 'set' && (deadline.ms ?? deadline.perCallMs) === undefined) return ['timeout set, value unknown'];
+  if (deadline.kind === 'set' && (deadline.ms ?? deadline.perCallMs ?? deadline.requestMs) === undefined)
+    return ['timeout set, value unknown'];
   if (deadline.kind === 'not-applicable' && deadline.why === 'same-machine') return ['no timeout (same machine)'];
   const lead = deadline.kind === 'unknown' ? 'timeout ' : deadline.kind === 'not-applicable' ? 'timeout not checked: ' : '';
   return timeoutsOf([site]).map(({ text }) => lead + text);

@@ -43,17 +43,17 @@ export function notesOf(review: Review): readonly PageNote[] {
   const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
   const libraries = [...new Set(retries.flatMap(({ by, what, attempts }) => (by === 'library' && attempts !== 1 ? what : [])))];
   const hasTable = (table: string): boolean => review.pageTables?.some(({ id }) => id === table) === true;
+  const bare = [...new Set(lacking('no-breaker').flatMap(({ services = [] }) => services))];
+  const mayHaveBreaker = review.serviceDependencies?.some(({ service, breaker }) => breaker !== 'none' && !bare.includes(service));
+  const whereBare = mayHaveBreaker || held('2.1').length > 0 ? ` in the code of ${bare.join(', ')}` : '';
   const handMade = lacking('hand-made-lock');
   // Where nothing was found, an absence means nothing.
   const unseen = (holds: boolean, text: string): Notes => saidIf(holds && review.nothingFound === undefined, text);
   const byGuideline: Readonly<Record<number, readonly Notes[]>> = {
     1: [numberedServices(review)],
     2: [
-      stated(held('2.1', '2.2')),
-      unseen(
-        practices.has('no-breaker'),
-        `${held('2.1').length > 0 ? 'No other' : 'No'} circuit breaker was recognised. The analysis can miss one that uses no library.`,
-      ),
+      stated(held('2.2')),
+      unseen(bare.length > 0, `No circuit breaker was recognised${whereBare}. The analysis can miss one that uses no library.`),
     ],
     3: [
       unseen(!hasTable('retries') && !asks('retry-policy'), "No retry of the project's own was seen."),

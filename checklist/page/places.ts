@@ -107,8 +107,9 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
       const at = placeOf(location);
       const worker = workerAt.get(lineKey(at));
       const text = hotspotText(hotspot, worker);
+      const label = rule === 'no-inert-breaker' ? 'the breaker' : HOTSPOT_LABELS[kind];
       const lines = joinLines(
-        worker ? workerLines(worker) : [labelled(at, hotspot.findingKind === undefined ? HOTSPOT_LABELS[kind] : 'part of a finding')],
+        worker ? workerLines(worker) : [labelled(at, hotspot.findingKind === undefined ? label : 'part of a finding')],
         repeats && [labelled(repeats.location, 'may run again')],
       );
       return {

@@ -2,6 +2,7 @@
 import type { Mesh, MeshDestination } from '../deployment/index.ts';
 import { nestTransports } from '../link/index.ts';
 import type { PeerCall } from '../recognisers/index.ts';
+import { breakerOf } from './breakers.ts';
 import { GAP } from './endpoints.ts';
 import { isSameSpan, lineOf } from './line.ts';
 import type { Connection, ConsumerModel, Line, Peer, PublishModel, ServiceModel } from './model.ts';
@@ -108,7 +109,10 @@ function connectionOf(service: ServiceModel, group: Group, mesh: Mesh): Connecti
   const transport = own.state === 'encrypted' ? own : (transportOfMesh(peer, meshDestination, mesh) ?? own);
   const kind = kindOf(group);
   const relaysRequests = peer.product !== undefined && calls.some(awaitsReply);
-  const breaker = breakerOf(service, relaysRequests ? calls.filter(awaitsReply) : calls, meshDestination, at);
+  const outliers = meshDestination?.outlierDetection;
+  const breaker: Connection['breaker'] = outliers
+    ? { state: 'mesh', at: outliers, text: 'outlier detection in the mesh' }
+    : breakerOf(service, relaysRequests ? calls.filter(awaitsReply) : calls, at);
   const ofSdk = calls.filter(({ category }) => category !== 'http');
   const untraced = peer.kind === 'external' && ofSdk.every(isClient) && !calls.every(isClient) ? ofSdk[0] : undefined;
   return {
@@ -157,19 +161,4 @@ function transportOf({ peer, calls, at }: Group): Connection['transport'] {
   }));
   const worst = states.find(({ state }) => state === 'plaintext') ?? states.find(({ state }) => state === 'unknown') ?? states[0];
   return worst ?? { state: isHosted(peer) ? 'encrypted' : 'unknown', at };
-}
-
-function breakerOf(
-  service: ServiceModel,
-  all: readonly PeerCall[],
-  destination: MeshDestination | undefined,
-  at: Line,
-): Connection['breaker'] {
-  if (destination?.outlierDetection !== undefined) return { state: 'mesh', at: destination.outlierDetection };
-  const calls = all.filter(({ role }) => role === 'call');
-  const bare = calls.find((call) => !call.behindBreaker || service.entries.some(({ unguarded }) => unguarded.has(call)));
-  if (bare === undefined) return { state: calls.length > 0 ? 'code' : 'unknown', at };
-  // A breaker of the project's own is not recognised, and may be around this call.
-  const hasOwnBreaker = [...service.files].some((path) => /breaker/i.test(path)) && !service.calls.some((call) => call.behindBreaker);
-  return { state: hasOwnBreaker ? 'unknown' : 'none', at: lineOf(bare.origin) };
 }

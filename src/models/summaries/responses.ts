@@ -1,7 +1,8 @@
 /** Whether a call runs before or after the handler sends its response. */
 import { Mentions } from '../../link/dataflow/index.ts';
 import { RESPONSE_PARAMETER, SENDS_RESPONSE } from '../../link/heuristics/index.ts';
-import { awaitsOf, callsOnReceiver, dominates, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
+import { awaitsOf, callsOnReceiver, cannotFollow, dominates, isInCatch } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { lastOfChain } from '../calls/index.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
@@ -10,6 +11,15 @@ export function respondsInCallback(unit: FileUnit, call: CallEvent, handler: Fun
   // The parameters after the request are used to respond. Koa and Hono have one context parameter for both.
   const answer = new Mentions(unit, parameters.length > 1 ? parameters.slice(1) : parameters, undefined);
   return callbacksOf(unit, call).some((callback) => answer.in(callback));
+}
+
+/** Whether the callee is left to respond: `relay(req, res)`, with no answer from the handler on that path. */
+export function handsOnResponse(unit: FileUnit, call: CallEvent): boolean {
+  const response = unit.function(call.function)?.parameters.find(({ name = '' }, index) => index > 0 && RESPONSE_PARAMETER.test(name));
+  if (!call.arguments.some(({ value }) => value === response?.value)) return false;
+  const goesOn = (one: CallEvent): boolean => isAnswer(unit, one) || unit.callee(one)?.kind === 'parameter';
+  const follows = (one: CallEvent): boolean => one.span[0] > call.span[0] && !cannotFollow(unit, call, one) && !isInCatch(unit, one);
+  return responseBefore(unit, call) === undefined && !unit.callsIn(call.function).some((one) => goesOn(one) && follows(one));
 }
 
 /** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */

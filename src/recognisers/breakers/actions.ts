@@ -106,7 +106,7 @@ function isOnlyLogged({ isComplete, steps }: FailureFlow): boolean {
 }
 
 /** `() => fetch(url)`: every function on the path returns the response as it is. */
-function resolvesOnErrorStatus(program: Program, { hops, ref, callee: { operation } }: Outgoing): boolean {
+export function resolvesOnErrorStatus(program: Program, { hops, ref, callee: { operation } }: Outgoing): boolean {
   if (operation.is !== 'remote-call' || operation.failureIn?.includes('ok') !== true) return false;
   return [...hops, ref].every(({ unit, call }) => {
     const { ends } = forwardSlice(program, unit, call.result, { edges: ['same'] });

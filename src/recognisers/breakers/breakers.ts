@@ -11,6 +11,7 @@ import {
   argument,
   argumentsFrom,
   calleeOf,
+  callees,
   creationOptions,
   isInfinite,
   optionAt,
@@ -48,6 +49,20 @@ export function breakersOf(program: Program, unit: FileUnit, retries: Retries): 
     const related = caller && [{ location: locate(caller.unit, caller.call.span), message: 'the action is passed here' }];
     return [{ ...usageAt(ref, state), ...(related && { related }) }];
   });
+}
+
+/** The library's breaker that a call goes through, or that it makes around an action. */
+export function libraryBreakerAt(program: Program, ref: CallRef): { library: string; countsEveryError: boolean } | undefined {
+  const callee = callees(program, ref).find((one) => one.is === 'operation');
+  if (callee?.library.breakers === undefined || callee.operation.is === 'value') return undefined;
+  const breaker = [{ creation: ref, operation: callee.operation }, ...policiesIn(program, callee.on)].find(
+    (one) => one.operation.breaker !== undefined,
+  );
+  if (breaker === undefined) return undefined;
+  const option = callee.library.breakers[breaker.operation.breaker ?? '']?.ignores;
+  const filter = option === undefined ? undefined : optionAt(program, creationOptions(program, breaker.creation), option);
+  const countsEveryError = filter ? possibleValuesOf(filter).every(({ is }) => is !== 'function') : handlesEveryError(program, breaker);
+  return { library: callee.library.title, countsEveryError };
 }
 
 /** One outcome for each caller that supplies the action. */

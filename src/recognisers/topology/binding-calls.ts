@@ -74,7 +74,6 @@ export function bindingClient(binding: NonNullable<PeerCall['binding']>, locatio
     tlsOption: 'unknown',
     clientClass: undefined,
     client: undefined,
-    behindBreaker: false,
     payment: undefined,
   };
 }

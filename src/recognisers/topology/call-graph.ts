@@ -1,12 +1,11 @@
 /** Every call behind a function. `outgoingOf` keeps only the nearest, which are too few to say what fails with a peer. */
 import { functionEntered } from '../../link/callgraph/index.ts';
-import { search } from '../../link/dataflow/index.ts';
 import { contains, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery } from '../../link/query/index.ts';
-import { argumentsFrom, callees, refKeys } from '../../link/values/index.ts';
-import type { Abstract, Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow, functionsRunBy, isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
-import { calleesByCallers, hooksRunBy, respondsInCallback } from '../../models/summaries/index.ts';
+import { calleesByCallers, handsOnResponse, hooksRunBy, respondsInCallback } from '../../models/summaries/index.ts';
+import { coversIn } from '../breakers/index.ts';
 import { presumedStoreCalls } from './presumed-stores.ts';
 
 /** A call of a library or of project functions. */
@@ -14,7 +13,7 @@ export interface Edge {
   readonly call: CallEvent;
   readonly targets: readonly FunctionValue[];
   readonly waited: boolean;
-  /** It is a call of a circuit breaker, or stands in the callback of one. */
+  /** A circuit breaker runs it, or is asked first. */
   readonly guarded: boolean;
 }
 
@@ -64,13 +63,13 @@ const edgesOf = defineFunctionQuery(
   (program: Program, fn: FunctionValue): readonly Edge[] => {
     const { unit, frame } = fn;
     const calls = callsRunNow(unit, fn.function).map((call) => ({ call, called: calleesByCallers(program, { unit, call, frame }) }));
-    const breakers = calls.filter(({ called }) => called.some((callee) => isBreakerCall(program, callee)));
+    const breakers = coversIn(program, unit).flatMap((cover) => cover.calls);
     return calls.flatMap(({ call, called }): readonly Edge[] => {
       const ref = { unit, call, frame };
       const targets = called.flatMap((callee) => functionsRun(program, ref, callee));
       if (targets.length === 0 && !called.some(({ is }) => is === 'operation') && !presumedIn(program, unit).has(call)) return [];
       const waited = waitsFor(fn, call);
-      const guarded = breakers.some(({ call: { span } }) => contains(span, call.span));
+      const guarded = breakers.some(({ span }) => contains(span, call.span));
       const deferred = called.flatMap((callee) => (callee.is === 'operation' ? hooksRunBy(program, ref, callee, true) : []));
       return [{ call, targets, waited, guarded }, ...(deferred.length > 0 ? [{ call, targets: deferred, waited: false, guarded }] : [])];
     });
@@ -84,30 +83,11 @@ const presumedIn = defineQuery(
 
 function waitsFor({ unit, frame, function: id }: FunctionValue, call: CallEvent): boolean {
   const ref = { unit, call, frame };
-  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || respondsInCallback(unit, call, id);
+  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || respondsInCallback(unit, call, id) || handsOnResponse(unit, call);
 }
 
 /** The project functions that a call runs, apart from callbacks that are written into it. */
 export function functionsRun(program: Program, ref: CallRef, callee: Callee): readonly FunctionValue[] {
   const hooks = callee.is === 'operation' ? hooksRunBy(program, ref, callee) : [];
   return [functionEntered(callee) ?? [], functionsRunBy(program, ref, callee), hooks].flat();
-}
-
-/** `breaker.fire()`, or `policy.execute()` of a policy that includes a breaker. */
-export function isBreakerCall(program: Program, callee: Callee): boolean {
-  return callee.is === 'operation' && callee.library.breakers !== undefined && isBreaker(program, callee.on);
-}
-
-function isBreaker(program: Program, policy: Abstract | undefined): boolean {
-  const creationOf = (value: Abstract | undefined) => (value?.is === 'library' && value.creation ? [value.creation] : []);
-  const operationsOf = (ref: CallRef) => callees(program, ref).flatMap((made) => (made.is === 'operation' ? [made.operation] : []));
-  const keyOf = refKeys();
-  return search(creationOf(policy), {
-    key: (ref) => keyOf({ ...ref, id: ref.call.result }),
-    matches: (ref) => operationsOf(ref).some(({ breaker }) => breaker !== undefined),
-    next: (ref) => {
-      const combines = operationsOf(ref).some((operation) => operation.is === 'value' && operation.combines === true);
-      return combines ? argumentsFrom(program, ref, 0).flatMap(creationOf) : [];
-    },
-  }).found;
 }

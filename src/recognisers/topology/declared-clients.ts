@@ -58,7 +58,6 @@ export function clientAt(location: Location): Omit<PeerCall, 'callee' | 'library
     clientClass: undefined,
     effect: 'unknown',
     kind: 'sync',
-    behindBreaker: false,
     payment: undefined,
   };
 }

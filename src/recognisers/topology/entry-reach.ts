@@ -75,7 +75,7 @@ export function reachOfEntry(
     functions: functionsReached(program, handlers, isInside),
     reaches,
     waitsFor,
-    unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,
+    unguarded: [...reaches].some(({ breakers }) => breakers) ? over(({ guarded }) => !guarded) : reaches,
     // The time that a binding takes is not known.
     latency: latency?.end === 'known' && [...waitsFor].some(({ binding }) => binding) ? { ...latency, end: 'unknown' } : latency,
     isHealthRoute: by === 'request' && !onlyWrites([name, ...otherNames]) && isHealthRoute(unit, entry, served),

@@ -15,6 +15,7 @@ import type {
   RepeatedEffect,
   Topic,
 } from '../../link/program-facts.ts';
+import type { BreakerName } from '../breakers/index.ts';
 import type { DeclaredBinding, ImportedVersionGap } from '../../link/values/index.ts';
 import type { RunGuard, SecondRun } from '../messaging/index.ts';
 import type { JobPolicy } from '../retries/index.ts';
@@ -101,8 +102,10 @@ export interface PeerCall {
   /** The method of an HTTP request in upper case, if it is resolved. */
   readonly method?: string | undefined;
   readonly kind: 'sync' | 'async' | 'stream';
-  /** A circuit breaker runs it on some path. */
-  readonly behindBreaker: boolean;
+  /** The circuit breakers that cover it on some path. Never empty. */
+  readonly breakers?: readonly BreakerName[];
+  /** One of them stands between its origin and the request. */
+  readonly isCoveredInWrapper?: boolean;
   /** The binding of a Worker that it goes through, with the files that take that binding from `env`. */
   readonly binding?: Omit<DeclaredBinding, 'path'> & { readonly readIn: readonly string[] };
   /** Set for a call that moves money. */
@@ -309,6 +312,7 @@ export interface Lifecycle {
   readonly listens: readonly Location[];
   /** A string in the file is a health path, so a route that was not recognised may serve it. */
   readonly namesHealthPath: boolean;
+  readonly namesBreaker?: boolean;
   readonly shutdowns: readonly Shutdown[];
 }
 

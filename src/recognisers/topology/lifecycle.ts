@@ -13,6 +13,7 @@ import { callsNamed, enclosing, functionBody, isCatchClause, locate, nodesIn } f
 import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
 import { argument, argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { namesBreaker } from '../breakers/index.ts';
 import { unfollowedRoutesIn } from '../routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
@@ -26,6 +27,7 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
   return {
     listens: listens.map(({ span }) => locate(unit, span)),
     namesHealthPath: unit.index.texts.some((text) => HEALTH_PATH_TEXT.test(text)) || mentionsHealthService(unit),
+    namesBreaker: namesBreaker(unit),
     servers: serversCreatedIn(unit),
     nestRoles: nestRolesOf(program, unit),
     unfollowedRoutes: unfollowedRoutesIn(program, unit).map((span) => locate(unit, span)),

@@ -2,7 +2,7 @@ import { remembering } from '../../base/memoise-by-key.ts';
 import { record } from '../../base/recording.ts';
 import { workerBindings } from '../../catalog/index.ts';
 import { filesUsedBy } from '../../link/callgraph/index.ts';
-import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import { groupBy, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import { possibleValuesOf, typedBindingsIn, versionGapsIn, type FunctionValue, type Program } from '../../link/values/index.ts';
 import { entriesIn, exportedEntries, type Entry } from '../../models/entries/index.ts';
 import { pollerEntriesIn } from '../background/index.ts';
@@ -60,7 +60,8 @@ export function topologyOf(
     return [];
   }
 
-  const guarded = new Set(paths.flatMap((path) => inFile(path, (unit) => guardedCalls(program, unit))));
+  const covered = paths.flatMap((path) => inFile(path, (unit) => guardedCalls(program, unit)));
+  const guarded = groupBy(covered, ({ call }) => call);
   const byAnchor = new Map<CallEvent, PeerCall[]>();
   const byPath = new Map<string, PeerCall[]>();
   const declared = [...configured, ...paths.flatMap((path) => inFile(path, typedBindingsIn))];

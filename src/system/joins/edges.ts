@@ -1,5 +1,6 @@
 /** Lays the joins of one service over its dependencies, with one edge for each peer. */
 import type { PeerCall } from '../../recognisers/index.ts';
+import { breakerOf } from '../breakers.ts';
 import { isSameSpan, lineOf } from '../line.ts';
 import type { DependencyModel, EntryModel, ServiceModel } from '../model.ts';
 import { callsAt, originOf, type Join } from './join.ts';
@@ -28,7 +29,15 @@ export function edgesOf(
       const calls = dependency.calls.filter((call) => !moved.has(call));
       if (peer.kind !== 'unknown' || calls.length === dependency.calls.length) return [dependency];
       const isUsed = calls.some(({ role }) => role === 'call') || publishes.length + consumers.length > 0;
-      return isUsed ? [{ ...dependency, calls }] : [];
+      return isUsed
+        ? [
+            {
+              ...dependency,
+              calls,
+              ...(dependency.breaker.state !== 'mesh' && { breaker: breakerOf(dependency.service, calls, dependency.at) }),
+            },
+          ]
+        : [];
     });
   return [...kept, ...added].sort((a, b) => (a.peer.name < b.peer.name ? -1 : 1));
 }
@@ -70,7 +79,7 @@ function edgeOf({ from, to, site }: Join, joins: readonly Join[], dependencies: 
     meshRoute: undefined,
     meshDestination: undefined,
     transport: (whole ?? broker)?.transport ?? unknown,
-    breaker: whole?.breaker ?? unknown,
+    breaker: whole?.breaker ?? breakerOf(from, calls, at),
     failsWith: waitingFor(calls, from),
     ...(whole && { aliases: [whole.peer.name, ...(whole.aliases ?? [])] }),
     via: listed(joins.map(({ via }) => via)),

@@ -6,7 +6,7 @@ import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
-import { callOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
+import { callOutcome, configuredOutcome, defersToDerivedClient } from '../clients/call-outcome.ts';
 import { callExemption } from '../exemptions/calls.ts';
 import { readsBundledFile, targetsLoopback } from '../exemptions/local-targets.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
@@ -54,6 +54,11 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee, r
 function callDeadline(program: Program, ref: CallRef, callee: RemoteCallee, facts: DeadlineFacts, outcome: Outcome): Deadline {
   if (callee.operation.stream === true || callee.operation.blocking === true) return { kind: 'not-applicable', why: 'stream' };
   const deadline = unknownIfIntentionalWait(ref, toDeadline(outcome, facts));
+  if (deadline.kind === 'set' && deadline.coverage === 'call') {
+    const own = configuredOutcome(program, ref, callee);
+    const requestMs = own.kind === 'set' && own.coverage !== 'connect' ? own.ms : undefined;
+    if (requestMs !== undefined && requestMs < (deadline.ms ?? Infinity)) return { ...deadline, requestMs };
+  }
   const isLeftToModule = deadline.kind === 'unknown' && deadline.seen === 'injected' && isInjectedWithoutModule(program, callee);
   // A file that is analysed alone is not expected to contain the module.
   if (isLeftToModule && program.files !== undefined) return { ...deadline, open: 'module' };

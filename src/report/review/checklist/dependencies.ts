@@ -8,8 +8,8 @@ const HEAD = ['Dependency', 'Timeout', 'Retries', 'For example'];
 
 export function dependencyBlocks({ pageDependencies = [] }: Review, visible: number, markup: Markup): readonly string[] {
   const { text, strong, place, grid, fold } = markup;
-  const rows = pageDependencies.map(({ name, timeout, lacksTimeout, retries, at }) => ({
-    cells: [text(name), lacksTimeout ? strong(timeout) : text(timeout), text(retries), place(at)],
+  const rows = pageDependencies.map(({ name, timeout, lacksTimeout, retries, breaker, at }) => ({
+    cells: [text(name), lacksTimeout ? strong(timeout) : text(timeout), text(breaker ? `${retries}; ${breaker}` : retries), place(at)],
   }));
   const rest = rows.slice(visible);
   return [grid(HEAD, rows.slice(0, visible)), rest.length > 0 ? fold(`${rest.length} more`, grid(HEAD, rest)) : ''];

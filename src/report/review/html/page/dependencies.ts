@@ -120,7 +120,7 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
     { role: 'row', class: 'peer', 'data-to': users.length > 0 && index },
     cell(h('strong', {}, name), trusted(markup.place(at)), usedBy && h('small', { class: 'used-by' }, `Used by ${usedBy}`)),
     cell(lacksTimeout ? h('strong', { class: 'cross' }, timeout) : timeout),
-    cell(retries),
+    cell(retries, row.breaker && `; ${row.breaker}`),
     cell(
       entryPoints.length > 0
         ? h(

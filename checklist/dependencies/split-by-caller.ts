@@ -1,0 +1,23 @@
+import { groupBy } from '../../src/base/group-by.ts';
+import { breakerOf, type DependencyModel } from '../../src/system/index.ts';
+
+/** Calls to unresolved addresses may go anywhere, so each calling file stands for a peer of its own. */
+export function splitByCaller(edges: readonly DependencyModel[]): readonly DependencyModel[] {
+  const paths = [...new Set(edges.flatMap(({ peer, calls }) => (peer.isUnresolved ? calls.map(({ origin }) => origin.path) : [])))];
+  const shortName = (path: string): string =>
+    path
+      .split('/')
+      .map((_, index, parts) => parts.slice(-index - 1).join('/'))
+      .find((end) => !end.startsWith('index.') && !paths.some((other) => other !== path && `/${other}`.endsWith(`/${end}`))) ?? path;
+  return edges.flatMap((edge) =>
+    edge.peer.isUnresolved && edge.calls.length > 0
+      ? [...groupBy(edge.calls, ({ origin }) => origin.path)].map(([path, calls]) => ({
+          ...edge,
+          calls,
+          breaker: breakerOf(edge.service, calls, edge.at),
+          failsWith: new Set([...edge.failsWith].filter(({ waitsFor }) => calls.some((call) => waitsFor.has(call)))),
+          peer: { ...edge.peer, name: `Host called by ${shortName(path)}` },
+        }))
+      : edge,
+  );
+}

@@ -1,0 +1,2 @@
+export { coversIn, namesBreaker, type BreakerName, type Cover } from './covers.ts';
+export { unfilteredBreakers } from './unfiltered.ts';

@@ -1,0 +1,101 @@
+import { expect, it } from 'vitest';
+import { itemOf, reviewOf, route, server } from './support.ts';
+
+const PEER = 'api.tidewatch.io';
+const load = `import axios from 'axios';\nconst load = (id) => axios.get('https://${PEER}/tides/' + id, { timeout: 2000 });\n`;
+const opossum = (options = '') => `import Opossum from 'opossum';\nconst tides = new Opossum(load, { ${options} });\n`;
+const filtered = opossum('errorFilter: (error) => error.response?.status < 500');
+const cockatiel = (errors: string) => `import { circuitBreaker, handleAll, handleWhen } from 'cockatiel';
+  const policy = circuitBreaker(${errors}, { halfOpenAfter: 9000 });\n`;
+const own = (counts = 'true') => `class Breaker {
+  misses = 0;
+  isOpen() { return this.misses > 3; }
+  canRequest() { return this.misses <= 3; }
+  check() { if (this.isOpen()) throw new Error('open'); }
+  onOpen(listener) { this.listener = listener; }
+  async protect(work) { this.check(); try { return await work(); } catch (error) { if (${counts}) this.misses++; throw error; } }
+}\nconst gate = new Breaker();\n`;
+const served = (body: string) => `async function serve() { ${body} }\n${route('/tides', 'serve()')}`;
+const fired = served('return tides.fire(1);');
+const ping = `axios.get('https://${PEER}/ping', { timeout: 1000 })`;
+const harbour = (code: string) => server('harbour', load + code, { axios: '1.7.0', opossum: '9.0.0', cockatiel: '3.2.1' });
+
+async function seenIn(code: string) {
+  const review = await reviewOf(harbour(code));
+  return { review, item: itemOf(review, '2.1'), row: review.pageDependencies?.find(({ name }) => name === PEER) };
+}
+
+it.each([
+  ['no filter', opossum() + fired, 'tides (opossum)', 'asks'],
+  ['a filter and a bare probe', filtered + fired + route('/health', ping), 'tides (opossum)', 'passes'],
+  ['a bare call', filtered + fired + route('/other', ping), 'tides (opossum) on 1 of 2 calls', 'open'],
+  ['a bypass', filtered + fired + route('/other', 'load(2)'), 'tides (opossum) on some paths', 'open'],
+  [
+    'a factory',
+    `import Opossum from 'opossum'; const make = (fn) => new Opossum(fn); const tides = make(load);${fired}`,
+    'tides (opossum)',
+    'asks',
+  ],
+  ['handleAll', cockatiel('handleAll') + served('return policy.execute(() => load(1));'), 'policy (Cockatiel)', 'asks'],
+  [
+    'a wrapper around it',
+    `${cockatiel('handleWhen((e) => e.status !== 404)')}
+    const read = (url) => policy.execute(() => axios.get(url, { timeout: 900 }));
+    ${served(`return read('https://${PEER}/a');`)}${route('/health', 'load(1)')}`,
+    'policy (Cockatiel)',
+    'open',
+  ],
+  ['its own class', own() + served('return gate.protect(() => load(1));'), 'gate', 'asks'],
+  ['its own filter', own('error.status >= 500') + served('return gate.protect(load);'), 'gate', 'open'],
+  ['a helper', `${own()}const safely = (task) => gate.protect(() => task());${served('return safely(() => load(1));')}`, 'safely', 'asks'],
+  ['an early return', own() + served('if (gate.isOpen()) return; await load(1);'), 'gate', 'asks'],
+  ['a negated test', own() + served('if (!gate.canRequest()) throw new Error(); await load(1);'), 'gate', 'asks'],
+  ['a branch', own() + served('if (gate.canRequest()) await load(1);'), 'gate', 'asks'],
+  ['a check that throws', own() + served('gate.check(); await load(1);'), 'gate', 'asks'],
+  [
+    'plain state',
+    `const breaker = { state: 'CLOSED' };${served("if (breaker.state === 'OPEN') return; await load(1);")}`,
+    'breaker',
+    'asks',
+  ],
+])('names a breaker with %s', async (_, code, name, outcome) => {
+  const { review, item, row } = await seenIn(code);
+  expect(row?.breaker).toBe(`circuit breaker ${name}`);
+  expect(item.evidence.map(({ note }) => note).join()).toContain(`${PEER} with circuit breaker ${name}.`);
+  expect(item.verdict).toBe(outcome === 'passes' ? 'pass' : 'partial');
+  expect(review.pageQuestions?.some(({ id }) => id === 'breakers')).toBe(outcome === 'asks');
+});
+
+it.each([
+  ['a fallback', own() + served('if (gate.isOpen()) return load(1);'), 'partial'],
+  ['a test that only logs', own() + served("if (gate.isOpen()) console.log('open'); await load(1);"), 'partial'],
+  ['a listener', own() + served('gate.onOpen(() => load(1));'), 'partial'],
+  ['a lost breaker', cockatiel('handleAll') + served('return globalThis.regions.pop().guard.execute(() => load(1));'), 'partial'],
+  ['another wrapper', `const tieBreaker = (work) => work();${served('return tieBreaker(() => load(1));')}`, 'fail'],
+])('names none for %s', async (_, code, verdict) => {
+  const { item, row } = await seenIn(code);
+  expect([row?.name, row?.breaker, item.verdict]).toEqual([PEER, undefined, verdict]);
+});
+
+it('says which service has no breaker', async () => {
+  const { pageNotes } = await reviewOf({ ...harbour(filtered + fired), ...server('kiosk', load + served('await load(1);')) });
+  expect(pageNotes?.map(({ text }) => text).join()).toContain('No circuit breaker was recognised in the code of kiosk.');
+});
+
+it.each([
+  [9000, '2 s (the request), 9 s (per call)'],
+  [1000, '1 s (per call)'],
+])('shows the shorter timeout under %i ms', async (ms, text) => {
+  expect((await seenIn(opossum(`timeout: ${ms}`) + fired)).row?.timeout).toBe(text);
+});
+
+it.each([
+  ['relay(res);', 1],
+  ['if (!req.query.id) return res.end(); relay(res);', 1],
+  ['relay(res); res.end();', 0],
+  ['res.end(); relay(res);', 0],
+  ['relay(res); next();', 0],
+])('sees whether a route waits in %s', async (body, waiting) => {
+  const { row } = await seenIn(`async function relay(res) { res.json(await load(1)); }\napp.get('/a', (req, res, next) => { ${body} });`);
+  expect(row?.awaitedBy).toHaveLength(waiting);
+});
