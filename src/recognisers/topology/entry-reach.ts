@@ -82,7 +82,7 @@ export function reachOfEntry(
     functions: functionsReached(program, handlers, isInside),
     reaches,
     waitsFor,
-    unguarded: [...reaches].some(({ behindBreaker }) => behindBreaker) ? over(({ guarded }) => !guarded) : reaches,
+    unguarded: [...reaches].some(({ breakers }) => breakers) ? over(({ guarded }) => !guarded) : reaches,
     // The time that a binding or a proxy takes is not known.
     latency:
       latency?.end === 'known' && [...waitsFor].some((one) => one.binding ?? one.isForwarded) ? { ...latency, end: 'unknown' } : latency,
