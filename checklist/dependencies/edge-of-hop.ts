@@ -1,6 +1,7 @@
-import type { DependencyModel, Hop } from '../../src/system/index.ts';
+import { breakerOf, type DependencyModel, type Hop } from '../../src/system/index.ts';
 
-/** The edge of a hop without its other calls, whose timeouts and retries may differ. */
+/** The edge of a hop without its other calls, whose safeguards may differ. */
 export function edgeOfHop({ edge, call }: Hop): DependencyModel {
-  return call === undefined ? edge : { ...edge, calls: [call] };
+  const calls = call === undefined ? edge.calls : [call];
+  return { ...edge, calls, breaker: edge.breaker.state === 'mesh' ? edge.breaker : breakerOf(edge.service, calls, edge.at) };
 }

@@ -6,8 +6,6 @@ import type { PageTable } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { pageDependencies } from './dependencies.ts';
 
-const BREAKERS = { code: 'circuit breaker', mesh: 'outlier detection in the mesh', none: 'no breaker seen', unknown: 'breaker not traced' };
-
 /** Empty unless some request waits for two calls in a row. */
 export function chainTable(reviewed: Reviewed): readonly PageTable[] {
   const { system } = reviewed;
@@ -21,7 +19,8 @@ export function chainTable(reviewed: Reviewed): readonly PageTable[] {
     const { edge, entry, origin, inferred } = hop;
     const [row] = system.edges.includes(edge) ? pageDependencies({ ...reviewed, system: { ...system, edges: [edgeOfHop(hop)] } }) : [];
     const call = `${edge.service.name} → ${edge.peer.name}${inferred ? ' (inferred)' : ''}${entry ? `, in \`${entry.name}\`` : ''}`;
-    const safeguards = row ? [row.timeout, row.retries, BREAKERS[edge.breaker.state]] : [`see the review of ${edge.service.name}`, '', ''];
+    const noBreaker = edge.breaker.state === 'none' ? 'no breaker seen' : 'no breaker traced to this call';
+    const safeguards = row ? [row.timeout, row.retries, row.breaker ?? noBreaker] : [`see the review of ${edge.service.name}`, '', ''];
     return { places: [placeOf(origin)], cells: [call, ...safeguards] };
   });
   const names = [longest[0]?.edge.service.name, ...longest.map(({ edge }) => edge.peer.name)].join(' → ');

@@ -35,9 +35,9 @@ export function routesCalled(
   const below = (starts: readonly string[]): readonly EntryModel[] =>
     served.filter(({ paths }) => paths.some((route) => starts.some((start) => isBelow(route, start))));
   const incoming = caller?.paths.map((own) => `${prefix}/${own}`) ?? [];
-  const matched = routesServing(path, served);
+  const matched = call.isForwarded ? [] : routesServing(path, served);
   const hasPrefix = segmentsOf(prefix).length > 0;
-  if (isOpen && caller && isMount(caller))
+  if (isOpen && caller && (call.isForwarded ?? isMount(caller)))
     return firstFilled(below(incoming), prefix.endsWith('/') ? matched : [], below(hasPrefix ? [prefix] : []));
   if (call.address.some((part) => part.kind === 'unresolved' && part.isIncomingPath === true)) {
     const sameMethod = served.filter((entry) => mayAccept(entry, { ...call, method: call.method ?? methodOf(caller?.name ?? '') }));
@@ -46,7 +46,7 @@ export function routesCalled(
   // What follows a segment without a slash is a query.
   const beforeQuery = hasPrefix && !prefix.endsWith('/') ? routesServing(prefix, served) : [];
   const mounts = served.filter((entry) => isMount(entry) && entry.paths.some((start) => isBelow(path, start)));
-  return firstFilled(beforeQuery, matched, mounts) ?? (hasPrefix ? [] : undefined);
+  return firstFilled(beforeQuery, matched, mounts) ?? (hasPrefix && !call.isForwarded ? [] : undefined);
 }
 
 /** Where the path is unknown: the caller's own route, or else any, if the caller is a mount or its service faces the outside. */

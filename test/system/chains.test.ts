@@ -14,10 +14,13 @@ const behind = {
   ...server('pricing'),
   ...server('ledger'),
 };
+const proxy = "import { createProxyMiddleware } from 'http-proxy-middleware';";
 const web = server('web', asks('http://stock/goods/level'));
 
 it.each([
   ['a literal path', asks('http://stock/goods/level')],
+  ['a proxy', `${proxy}app.use('/goods', createProxyMiddleware({ target: 'http://stock', proxyTimeout: 1000 }));`],
+  ['a proxy to a prefix', `${proxy}app.use('/api', createProxyMiddleware({ target: 'http://stock/goods', proxyTimeout: 1000 }));`],
   ['a query', asks('http://stock/goods/level${query(req)}')],
   ['a forwarded URL', asks('http://stock${req.originalUrl}', '/goods', 'use')],
   ['a wildcard', asks('http://stock${req.url}', '/goods/*', 'all')],
@@ -47,6 +50,12 @@ it.each([
   const review = await reviewOf({ ...server('web', asks('http://stock/about')), ...server('stock', code), ...server('pricing') });
   expect(chainsOf(review)).toContain('web stock');
   expect(tableOf(review)).toBeUndefined();
+});
+
+it('names the breaker of a hop', async () => {
+  const code = `import Breaker from 'opossum'; const guard = new Breaker(() => ${get('http://stock/goods/level')});`;
+  const review = await reviewOf({ ...behind, ...server('web', code + route('/a', 'guard.fire()')) });
+  expect(tableOf(review)?.rows.map(({ cells }) => cells.at(-1))).toEqual(['circuit breaker guard (opossum)', 'no breaker seen']);
 });
 
 it('infers a chain through middleware', async () => {
@@ -111,6 +120,11 @@ it.each([
     'a gRPC method',
     `${grpc} const stub = new proto.Stock(address, grpc.credentials.createInsecure()); stub.Level({}, done);`,
     `${grpc} new grpc.Server().addService(proto.Stock.service, { ${handlers(() => '', ',')} });`,
+  ],
+  [
+    'a NestJS gRPC stub',
+    nest("onModuleInit() { this.stub = this.grpc.getService('Stock'); } @Get('a') a() { return this.stub.level({}); }"),
+    nest(handlers(() => "@GrpcMethod('Stock')")),
   ],
 ])('follows %s to its handler', async (_, sender, receiver) => {
   const review = await reviewOf({ ...behind, ...typed('web', sender), ...typed('stock', receiver) });
