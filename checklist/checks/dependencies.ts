@@ -65,7 +65,7 @@ export function chains({ system, allServices }: Reviewed): readonly Evidence[] {
   const open = system.edges.flatMap((edge) => {
     const { service, peer, at } = edge;
     const own = system.hops.filter((hop) => hop.edge === edge);
-    const onward = own.length > 0 ? system.hops.filter((hop) => hop.edge.service.name === peer.name && hop.entry?.by !== 'schedule') : [];
+    const onward = own.length > 0 ? system.hops.filter((hop) => hop.edge.service.name === peer.name && hop.entry?.by !== 'cron') : [];
     const loops = system.chains.some(({ cycle, services }) => cycle && services.includes(service.name) && services.includes(peer.name));
     if (!loops && own.some(({ entry }) => entry?.by === 'request') && onward.some((hop) => hop.edge.peer.name === service.name))
       return unknown(at, `${service.name} and ${peer.name} call each other, but no request was seen to loop.`, service);
