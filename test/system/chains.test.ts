@@ -31,8 +31,8 @@ it.each([
 
 it('takes the path from each caller of a wrapper', async () => {
   const code = `const ask = (path) => ${get('http://stock${path}')};\n${route('/a', "ask('/goods/level')")}${route('/b', "ask('/recount')")}`;
-  const review = await reviewOf({ ...behind, ...server('web', code), ...server('till', asks('http://web/a')) });
-  expect(chainsOf(review)).toEqual(['till web stock pricing', 'web stock ledger']);
+  const review = await reviewOf({ ...behind, ...server('web', code), ...server('till', asks('http://web/b')) });
+  expect(chainsOf(review)).toEqual(['till web stock ledger', 'web stock pricing']);
 });
 
 it.each([
