@@ -11,6 +11,7 @@ const own = (counts = 'true') => `class Breaker {
   misses = 0;
   isOpen() { return this.misses > 3; }
   canRequest() { return this.misses <= 3; }
+  async report() { await fetch('https://api.ledgerly.io/state'); }
   check() { if (this.isOpen()) throw new Error('open'); }
   onOpen(listener) { this.listener = listener; }
   async protect(work) { this.check(); try { return await work(); } catch (error) { if (${counts}) this.misses++; throw error; } }
@@ -75,6 +76,13 @@ it.each([
 ])('names none for %s', async (_, code, verdict) => {
   const { item, row } = await seenIn(code);
   expect([row?.name, row?.breaker, item.verdict]).toEqual([PEER, undefined, verdict]);
+});
+
+it("covers neither the breaker's own calls nor those after its last report", async () => {
+  const { review } = await seenIn(
+    own() + served("gate.check(); await gate.report(); await load(1); await gate.report(); await fetch('https://api.berthbook.io');"),
+  );
+  expect(review.pageDependencies?.filter(({ breaker }) => breaker).map(({ name }) => name)).toEqual([PEER]);
 });
 
 it('says which service has no breaker', async () => {

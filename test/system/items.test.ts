@@ -13,7 +13,7 @@ const api = (code: string, options?: Parameters<typeof workload>[1]): Files => (
 const calling = (from: string, to: string): Files => server(from, route('/next', get(`http://${to}/next`)));
 
 const breaker = "import CircuitBreaker from 'opossum';\nconst breaker = new CircuitBreaker(load);\n";
-const checkedStock = `async () => { if (!(await ${askStock}).ok) throw new Error('down'); }`;
+const checkedStock = `async () => { if ((await ${askStock}).status >= 500) throw new Error('down'); }`;
 const guarded = `const load = ${checkedStock};\n${breaker}${route('/orders', 'breaker.fire()')}`;
 const retried = retrying(askStock) + route('/orders', 'load()');
 const meshRetries = (attempts: number): Files =>
@@ -99,7 +99,7 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
     ],
     ['pass', 'the mesh detects outliers', { ...orders(), ...outliers('stock') }],
     ['fail', 'the breaker package is only installed', orders()],
-    ['fail', 'decoy: a second route bypasses the breaker', orders(guarded + route('/direct', 'load()'))],
+    ['partial', 'decoy: a second route bypasses the breaker', orders(guarded + route('/direct', 'load()'))],
     [
       'fail',
       'decoy: a DestinationRule with subsets only',

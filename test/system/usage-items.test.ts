@@ -20,7 +20,8 @@ const container = { lifecycle: { preStop: { exec: { command: ['sleep', '10'] } }
 
 describe('items on breakers and discovery', () => {
   it.each([
-    ['2.1', 'pass', 'a working breaker', breaker('{}')],
+    ['2.1', 'pass', 'a working breaker', breaker('{ errorFilter: (error) => error.status === 404 }')],
+    ['2.1', 'partial', 'a breaker that counts a 404', breaker('{}')],
     ['2.1', 'fail', 'a breaker that counts nothing', breaker('{ errorFilter: () => true }')],
     ['2.1', 'partial', 'a breaker with unresolved options', breaker('JSON.parse(process.env.BREAKER)')],
     ['2.1', 'n/a', 'a working breaker that guards no service', unusedBreaker],

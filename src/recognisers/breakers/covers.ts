@@ -6,7 +6,8 @@ import { blockContains, callsWithin, containsThrow, enclosingClassName, function
 import { functionBody, isExit, isInCatch, isNegation, nodesIn, OPERATOR, parameterIds, returnedIds } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, Span } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import { argumentsFrom, callees, calleeText, textOf, type CallRef, type FunctionValue, type Program } from '../../link/values/index.ts';
+import { argumentsFrom, callees, calleeText, textOf, valueName } from '../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { functionsRunBy } from '../../models/calls/index.ts';
 import { libraryBreakerAt } from './breakers.ts';
 
@@ -32,7 +33,9 @@ export interface Cover extends BreakerName {
 
 /** Whether the file shows any sign of a breaker, even one that covers no traced call. */
 export function namesBreaker(unit: FileUnit): boolean {
-  return BREAKER_NAME.test(unit.path) || unit.facts.values.some((_, id) => BREAKER_NAME.test(unit.identifier(id) ?? ''));
+  const { bindings, classes, functions, values } = unit.facts;
+  const declared = [...bindings, ...classes, ...functions].map(({ name }) => name);
+  return BREAKER_NAME.test([unit.path, ...declared, ...values.map((_, id) => unit.identifier(id))].join(' '));
 }
 
 export const coversIn = defineQuery((program: Program, unit: FileUnit): readonly Cover[] => {
@@ -53,7 +56,10 @@ function isNamed(program: Program, ref: CallRef): boolean {
 }
 
 function nameAt(unit: FileUnit, call: CallEvent): string {
-  return unit.identifier(unit.receiverId(call)) ?? unit.callName(call);
+  const names = calleeText(unit, call)
+    .split('.')
+    .filter((name) => name !== 'this' && !name.includes('…'));
+  return names.at(-2) ?? names[0] ?? 'without a name';
 }
 
 /** `breaker.fire(id)`, `breaker.run(() => load(id))`, or a helper that hands its task to one. */
@@ -68,7 +74,7 @@ const wrappedAt = defineQuery(
     const inner = own && action && coverOfParameter(program, own, given.indexOf(action));
     const method = unit.callName(call);
     const isWrapper = named && (BREAKER_RUNS.test(method) || (action !== undefined && BREAKER_NAME.test(method)));
-    if (!library && !inner && !isWrapper && !(named && action && parametersCalledBy(own))) return undefined;
+    if (!library && !inner && !isWrapper && !(named && action && callsParameter(own))) return undefined;
     const stored = callees(program, ref).flatMap((callee) => functionEntered(callee) ?? functionsRunBy(program, ref, callee));
     const isMade = call.construct || (inner?.half === 'made' && call.used === 'kept');
     const half = isMade ? 'made' : library && !action ? 'fired' : undefined;
@@ -77,7 +83,7 @@ const wrappedAt = defineQuery(
   { initial: undefined },
 );
 
-function parametersCalledBy(fn: FunctionValue | undefined): boolean {
+function callsParameter(fn: FunctionValue | undefined): boolean {
   return fn !== undefined && callsWithin(fn.unit, fn.function).some((call) => fn.unit.callee(call)?.kind === 'parameter');
 }
 
@@ -88,8 +94,8 @@ function coverOfParameter(program: Program, { unit, function: id }: FunctionValu
 
 /** `if (breaker.isOpen()) return`, `if (breaker.canRequest()) …`, or a `breaker.check()` that throws. */
 function askedIn(program: Program, unit: FileUnit, { id, body }: FunctionFacts): readonly Cover[] {
-  const calls = callsWithin(unit, id).filter((call) => !isInCatch(unit, call));
   const named = callsWithin(unit, id).filter((call) => isNamed(program, { unit, call }));
+  const calls = callsWithin(unit, id).filter((call) => !isInCatch(unit, call) && !named.includes(call));
   // What follows the last report to the breaker is not counted by it.
   const after = (span: Span): readonly CallEvent[] => {
     const reports = named.filter((call) => call.span[0] >= span[1]);
@@ -105,7 +111,7 @@ function askedIn(program: Program, unit: FileUnit, { id, body }: FunctionFacts):
     if (node.kind !== 'branch' || node.form !== 'if') return [];
     const { ids, values } = sourcesOf(unit, node.test, { edges: [...OPERATOR, 'member', 'choice', 'awaited'] });
     const ask = named.find((call) => ids.includes(call.result) && !wrappedAt(program, call, unit));
-    const words = [ask && unit.callName(ask), ...ids.map((one) => unit.identifier(one)), ...values.map(textOf)].filter(
+    const words = [ask && unit.callName(ask), ...ids.flatMap((one) => valueName(unit, one).split('.')), ...values.map(textOf)].filter(
       (one) => one !== undefined,
     );
     const name = ask ? nameAt(unit, ask) : words.find((word) => BREAKER_NAME.test(word));
