@@ -44,7 +44,7 @@ it.each([
     const read = (url) => policy.execute(() => axios.get(url, { timeout: 900 }));
     ${served(`return read('https://${PEER}/a');`)}${route('/health', 'load(1)')}`,
     'policy (Cockatiel)',
-    'open',
+    'passes',
   ],
   ['its own class', own() + served('return gate.protect(() => load(1));'), 'gate', 'asks'],
   ['its own filter', own('error.status >= 500') + served('return gate.protect(load);'), 'gate', 'open'],
