@@ -1,6 +1,7 @@
 /** Checks of the rows of the dependency table, and of the graph that they form. */
 import type { DependencyModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
+import { splitByCaller } from '../dependencies/split-by-caller.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from './evidence.ts';
 
@@ -17,23 +18,23 @@ export function transport({ system, judgements }: Reviewed): readonly Evidence[]
 
 /** Every synchronous call to another service goes through a breaker. Databases, caches and brokers are not counted. */
 export function breakers({ system }: Reviewed): readonly Evidence[] {
-  const services = system.dependencies.filter(
-    ({ kind, peer, relaysRequests = false }) =>
-      relaysRequests || (kind === 'sync' && ['service', 'external', 'unknown'].includes(peer.kind)),
+  const needsOne = ({ kind, peer, relaysRequests = false }: DependencyModel): boolean =>
+    relaysRequests || (kind === 'sync' && ['service', 'external', 'unknown'].includes(peer.kind));
+  // No failure may rest on an inferred edge, so those come from the connections behind the table's rows.
+  const bare = system.dependencies.filter((one) => needsOne(one) && one.breaker.state === 'none');
+  const failed = new Set(bare.flatMap(({ calls }) => calls));
+  const rows = splitByCaller(system.edges).filter(
+    (row) => needsOne(row) && !(row.breaker.state === 'none' && row.calls.some((call) => failed.has(call))),
   );
-  return services.map((dependency) => {
-    const {
-      service,
-      peer,
-      breaker: { state, at },
-    } = dependency;
-    const calls = `${service.name} calls ${peer.name}`;
-    if (state === 'none' && !mayDelayRequests(dependency)) {
-      return unknown(at, `${calls}, and no request was seen to wait for it.`, service);
-    }
-    if (state === 'none') return breaks('no-breaker', at, `${calls} with no circuit breaker seen.`, service);
-    if (state === 'unknown') return unknown(at, `Whether ${calls} through a circuit breaker is not known.`, service);
-    return holds(at, `${calls} ${state === 'mesh' ? 'with outlier detection in the mesh' : 'through a circuit breaker'}.`, service);
+  return [...bare, ...rows].map((dependency) => {
+    const { service, peer, breaker, inferred } = dependency;
+    const { state, at, text } = breaker;
+    const calls = `${service.name} ${inferred ? 'seems to call' : 'calls'} ${peer.name}`;
+    if (text !== undefined && state !== 'unknown') return holds(at, `${calls} with ${text}.`, service);
+    if (text !== undefined) return unknown(at, `${calls} with ${text}. Whether that stops all calls in an outage is not known.`, service);
+    if (!bare.includes(dependency)) return unknown(at, `${calls}; whether it uses a circuit breaker is not known.`, service);
+    if (!mayDelayRequests(dependency)) return unknown(at, `${calls}, and no request was seen to wait for it.`, service);
+    return breaks('no-breaker', at, `${calls} with no circuit breaker seen.`, service);
   });
 }
 
@@ -47,8 +48,9 @@ const MAX_HOPS = 3;
 /** Chains of synchronous calls are known to their end, short, and free of cycles. */
 export function chains({ system, allServices }: Reviewed): readonly Evidence[] {
   const named = new Map(allServices.map((service) => [service.name, service]));
-  const between = system.chains.map(({ services, cycle, at }) => {
+  const between = system.chains.map(({ services, cycle, inferred, at }) => {
     const [path, first] = [services.join(' → '), named.get(services[0] ?? '')];
+    if (inferred) return unknown(at, `A request seems to ${cycle ? 'loop' : 'pass'} through ${path}.`, first);
     if (cycle) return breaks('call-cycle', at, `Services wait for each other in a cycle: ${path}.`, first);
     const note = `${path} is ${count(services.length - 1, 'call')} deep.`;
     return services.length - 1 > MAX_HOPS ? breaks('long-chain', at, note, first) : holds(at, note, first);
@@ -61,7 +63,17 @@ export function chains({ system, allServices }: Reviewed): readonly Evidence[] {
       if (isOpen) return [unknown(at, `${service.name} calls ${peer.name}, whose own calls are not known.`, service)];
       return peer.kind === 'service' ? [] : [holds(at, `The chain from ${service.name} ends at ${peer.name}.`, service)];
     });
-  return [...between, ...ends];
+  const open = system.edges.flatMap((edge) => {
+    const { service, peer, at } = edge;
+    const own = system.hops.filter((hop) => hop.edge === edge);
+    const onward = own.length > 0 ? system.hops.filter((hop) => hop.edge.service.name === peer.name && hop.entry?.by !== 'cron') : [];
+    const loops = system.chains.some(({ cycle, services }) => cycle && services.includes(service.name) && services.includes(peer.name));
+    if (!loops && own.some(({ entry }) => entry?.by === 'request') && onward.some((hop) => hop.edge.peer.name === service.name))
+      return unknown(at, `${service.name} and ${peer.name} call each other, but no request was seen to loop.`, service);
+    const isLost = onward.some(({ entry }) => entry === undefined) || (onward.length > 0 && own.some(({ routes }) => routes.length === 0));
+    return isLost ? unknown(at, `Which calls ${peer.name} makes for a request from ${service.name} is not known.`, service) : [];
+  });
+  return [...between, ...ends, ...open];
 }
 
 /** Every peer is identified, and traced to the entry points that fail with it. */

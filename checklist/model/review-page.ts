@@ -147,6 +147,8 @@ export interface PageDependency {
   /** At least one of its calls has none. */
   readonly lacksTimeout?: true;
   readonly retries: string;
+  /** Names its circuit breaker, if one was seen. */
+  readonly breaker?: string;
   readonly at: Place;
   /** The services that use it. */
   readonly users?: readonly DependencyUser[];
@@ -165,7 +167,7 @@ export interface DependencyUser {
 
 /** The sites of one kind, whatever their verdict. Columns and wording may change. */
 export interface PageTable {
-  /** `retries` or `locks`. Later releases may add others. */
+  /** `chain`, `retries` or `locks`. Later releases may add others. */
   readonly id: string;
   readonly guideline: number;
   readonly title: string;

@@ -47,6 +47,14 @@ export function clientAddress(program: Program, creation: CallRef, position: num
   return given === UNRESOLVED ? inOptions : given;
 }
 
+/** The target of proxy middleware, followed by the unknown path of the incoming request. */
+export function forwardedAddress(program: Program, ref: CallRef, place: { argument: number } | { option: string }): Address {
+  const options = argument(program, ref, -1) ?? absent;
+  const given = 'option' in place ? memberRef(program, options, (key) => key === place.option) : argumentRef(ref, place.argument);
+  const target = typeof given === 'object' ? addressAt(program, given, 0) : UNRESOLVED;
+  return isNamed(target) ? [...target, ...text('/'), ...UNRESOLVED] : UNRESOLVED;
+}
+
 /** The address among the options of a client. */
 export function addressIn(program: Program, options: Abstract): Address {
   const found = optionObjects(program, options).map((one) => addressOption(program, one));
@@ -111,6 +119,7 @@ function addressAt(program: Program, ref: Ref, depth: number): Address {
   // A validated copy of the environment keeps the names: `env.ORDERS_URL`.
   const name = ref.unit.identifier(ref.id) ?? '';
   if (VARIABLE_NAME.test(name)) return [{ kind: 'variable', name }];
+  if (name === 'originalUrl') return [{ kind: 'unresolved', isIncomingPath: true }];
   const stored = storedAddress(program, ref, depth + 1);
   if (isNamed(stored)) return stored;
   const configured = setting(configurationKey(ref) ?? injectedName(program, ref));

@@ -15,6 +15,7 @@ import type {
   RepeatedEffect,
   Topic,
 } from '../../link/program-facts.ts';
+import type { BreakerName } from '../breakers/index.ts';
 import type { DeclaredBinding, ImportedVersionGap } from '../../link/values/index.ts';
 import type { RunGuard, SecondRun } from '../messaging/index.ts';
 import type { JobPolicy } from '../retries/index.ts';
@@ -63,7 +64,7 @@ export type AddressPart =
   | { readonly kind: 'text'; readonly text: string; readonly rivals?: readonly Address[] }
   | { readonly kind: 'variable'; readonly name: string; readonly fallback?: Address }
   /** `setting` is the configuration key or injection token that it is read from. */
-  | { readonly kind: 'unresolved'; readonly setting?: string };
+  | { readonly kind: 'unresolved'; readonly setting?: string; readonly isIncomingPath?: true };
 
 /** A remote call or the construction of a client. A call in a wrapper appears once for each caller that gives it an address. */
 export interface PeerCall {
@@ -90,19 +91,25 @@ export interface PeerCall {
   readonly packageDirectory?: string | undefined;
   /** Set for NestJS microservices. `token` is the name that a client is registered or injected by. */
   readonly transport?: { readonly side: 'client' | 'server' | 'unknown'; readonly token: string | undefined };
+  /** Proxy middleware sends it, so the incoming request waits for it without an `await`. */
+  readonly isForwarded?: true;
   /** The SDK class of its client: `SQSClient`. */
   readonly clientClass: string | undefined;
   /** The construction of its client. */
   readonly client: Location | undefined;
   readonly address: Address;
+  /** For a wrapper that knows the host, and leaves the path to its callers. */
+  readonly byCaller?: readonly Pick<PeerCall, 'origin' | 'address'>[];
   /** Its client has, or may have, an option that turns TLS on whatever the URL says. */
   readonly tlsOption: 'on' | 'absent' | 'unknown';
   readonly effect: PlainEffect;
   /** The method of an HTTP request in upper case, if it is resolved. */
   readonly method?: string | undefined;
   readonly kind: 'sync' | 'async' | 'stream';
-  /** A circuit breaker runs it on some path. */
-  readonly behindBreaker: boolean;
+  /** The circuit breakers that cover it on some path. Never empty. */
+  readonly breakers?: readonly BreakerName[];
+  /** One of them stands between its origin and the request. */
+  readonly isCoveredInWrapper?: boolean;
   /** The binding of a Worker that it goes through, with the files that take that binding from `env`. */
   readonly binding?: Omit<DeclaredBinding, 'path'> & { readonly readIn: readonly string[] };
   /** Set for a call that moves money. */
@@ -309,6 +316,7 @@ export interface Lifecycle {
   readonly listens: readonly Location[];
   /** A string in the file is a health path, so a route that was not recognised may serve it. */
   readonly namesHealthPath: boolean;
+  readonly namesBreaker?: boolean;
   readonly shutdowns: readonly Shutdown[];
 }
 
