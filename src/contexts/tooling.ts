@@ -22,7 +22,7 @@ const GROUP_DIRECTORY = /^(tools?|hack)$/i;
 
 /** Tool configuration at the root of a package. */
 const CONFIG =
-  /(\.(config|conf|setup)|^(\.\w+|prettier|eslint|babel|stylelint)rc|^(gulp|grunt|jake|plop|danger|cake|make)file|^(setupProxy|codegen|knip|webpack|rollup|vite|babel|lint-staged|eslint-[a-z0-9]+|build|bundle|define_\w+_config)([-_.].*)?|\.pnpmfile)\.[cm]?[jt]s$/i;
+  /(\.(config|conf|setup)|^(\.\w+|prettier|eslint|babel|stylelint)rc|^(gulp|grunt|jake|plop|danger|cake|make)file|^(codegen|knip|webpack|rollup|vite|babel|lint-staged|eslint-[a-z0-9]+|build|bundle|define_\w+_config)([-_.].*)?|\.pnpmfile)\.[cm]?[jt]s$/i;
 /** A start-up script that waits for a dependency: `wait-for-db.js`. */
 const WAIT_SCRIPT = /^wait[-_]for[-_][\w-]{1,60}\.[cm]?[jt]s$/;
 /** Seed scripts, at the root of a package or next to the Prisma schema. */
@@ -95,7 +95,8 @@ function namesAt(depth: number, packageDepth: number): RegExp {
 }
 
 function isToolConfig({ name, inPackage }: Place): boolean {
-  if (TOOL_CONFIG.test(name)) return true;
+  // Create React App runs `src/setupProxy.js` only in its development server.
+  if (TOOL_CONFIG.test(name) || name === 'setupProxy.js') return true;
   return inPackage.length === 0 && CONFIG.test(name) && !RUNTIME_CONFIG.test(name.replace(/\.config\.\w+$/, ''));
 }
 

@@ -39,7 +39,10 @@ describe('joins by address', () => {
       `${proxy}const table = { '/a': process.env.USERS_URL };
       Object.entries(table).forEach(([path, target]) => app.use(path, createProxyMiddleware({ target })));`,
     ],
-    ['a proxy list', `${proxy}for (const one of [{ url: '/a', proxy: { target: 'http://users' } }]) createProxyMiddleware(one.proxy);`],
+    [
+      'a proxy list',
+      `${proxy}for (const one of [{ url: '/a', proxy: { target: process.env.USERS_URL } }]) createProxyMiddleware(one.proxy);`,
+    ],
     [
       'a NestJS HTTP service',
       `import { HttpService } from '@nestjs/axios'; import { ConfigService } from '@nestjs/config';
@@ -140,7 +143,7 @@ describe('joins by address', () => {
   });
 
   it('neither fails nor passes on an inferred cycle', async () => {
-    const to = (name: string): string => `${proxy}app.use(createProxyMiddleware({ target: process.env.${name}_URL }));`;
+    const to = (name: string): string => `app.register(require('@fastify/http-proxy'), { upstream: process.env.${name}_URL });`;
     const review = await reviewOf({ ...server('web', to('USERS')), ...server('users', to('WEB')) });
     expect(edges(review)).toEqual(['users -> web?', 'web -> users?']);
     expect(review.chains).toEqual([]);

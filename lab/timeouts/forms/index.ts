@@ -2,6 +2,7 @@ import type { Forms } from '../form.ts';
 import { awsForms, otherAwsForms } from './aws.ts';
 import { callForms } from './calls.ts';
 import { errorForms } from './errors.ts';
+import { gatewayForms } from './gateways.ts';
 import { httpForms, otherHttpForms } from './http.ts';
 import { limitForms } from './limits.ts';
 import { mongodbForms, otherMongodbForms } from './mongodb.ts';
@@ -36,4 +37,5 @@ export const forms: Forms = {
   ...mysqlForms,
   ...limitForms,
   ...socketForms,
+  ...gatewayForms,
 };

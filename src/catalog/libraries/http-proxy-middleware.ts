@@ -1,8 +1,10 @@
 import type { LibraryFacts } from '../schema.ts';
 
-/** Before version 3, a path may come first. */
 const make = { is: 'client', returns: 'middleware', options: [0], deadline: 'request', forwardsTo: { option: 'target' } } as const;
 const results = 'lab/results/http-proxy-middleware.json';
+const duration = { at: 'client', form: 'duration', unit: 'ms' } as const;
+const proxyTimeout = { ...duration, path: 'proxyTimeout', off: [0], evidence: [{ kind: 'proven', result: `${results}#deadlines.request.options[proxyTimeout]` }] } as const;
+const timeout = { ...duration, path: 'timeout', coverage: 'headers', evidence: [{ kind: 'proven', result: `${results}#deadlines.request.options[timeout]` }] } as const;
 
 export default {
   id: 'http-proxy-middleware',
@@ -16,6 +18,7 @@ export default {
     create: {
       call: [
         { ...make, options: 'any', stream: true, when: { option: 'target', startsWith: ['ws://', 'wss://'] } },
+        // Before version 3, a path may come first.
         { ...make, options: [1], when: { arguments: 2 } },
         make,
       ],
@@ -27,25 +30,15 @@ export default {
     request: {
       byDefault: { kind: 'none', evidence: [{ kind: 'proven', result: `${results}#deadlines.request.byDefault` }] },
       options: [
+        { ...proxyTimeout, coverage: 'headers', versions: { range: '<4' } },
+        { ...proxyTimeout, coverage: 'idle', versions: { range: '>=4', onlyIfCertain: true } },
         {
-          path: 'proxyTimeout',
-          at: 'client',
-          form: 'duration',
-          unit: 'ms',
-          coverage: 'headers',
-          off: [0],
-          evidence: [{ kind: 'proven', result: `${results}#deadlines.request.options[proxyTimeout]` }],
-        },
-        {
-          path: 'timeout',
-          at: 'client',
-          form: 'duration',
-          unit: 'ms',
-          coverage: 'idle',
-          ineffective: 'timeout drops the incoming connection without an answer; the request to the target is limited by proxyTimeout',
+          ...timeout,
+          versions: { range: '<4' },
+          ineffective: 'timeout drops the incoming connection without an answer, and leaves the request to the target open',
           serves: 'it closes an incoming connection that is idle',
-          evidence: [{ kind: 'source', version: '1.18.1', file: 'http-proxy/lib/http-proxy/passes/web-incoming.js', says: 'timeout sets the incoming socket, proxyTimeout the outgoing request' }],
         },
+        { ...timeout, off: [0], versions: { range: '>=4' } },
       ],
       fix: 'set `proxyTimeout: 30000` in the options',
       notes: [{ tag: 'stalled body', text: 'Destroy the response when `proxyRes` closes without being `complete`, or a stalled body still hangs the client.' }],

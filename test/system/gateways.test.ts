@@ -1,0 +1,69 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { readCases } from '../support/cases.ts';
+import { edges, failures, itemOf, reviewOf, route, server } from './support.ts';
+
+const cases = readCases(path.resolve(import.meta.dirname, '../../fixtures/cases'));
+
+async function reviewed(name: string) {
+  const review = await reviewOf(Object.fromEntries(cases.find((one) => one.name === `gateways/${name}`)?.files ?? []));
+  const entriesOf = (service: string) => review.services?.find((one) => one.name === service)?.entryPoints?.map((one) => one.name) ?? [];
+  const waitingFor = (peer: string) =>
+    review.serviceDependencies
+      ?.find((row) => row.peer === peer)
+      ?.failsWith?.flatMap(({ service, entryPoints }) => entryPoints.map((index) => entriesOf(service)[index]));
+  return { review, entriesOf, waitingFor };
+}
+
+it('makes each route wait for the target of its own proxy', async () => {
+  const { review, waitingFor } = await reviewed('proxy-middleware');
+  expect(edges(review)).toEqual(['web -> pricing', 'web -> stock']);
+  expect(waitingFor('stock')).toEqual(['app.use /stock', 'app.use /both', 'app.use /level', 'app.use /made/stock']);
+  expect(waitingFor('pricing')).toEqual(expect.arrayContaining(['app.use /made/pricing', 'GET /called']));
+});
+
+it.each([
+  ['3.0.11', 1],
+  ['4.2.2', 0],
+])('knows whether `timeout` ends the request in http-proxy-middleware %s', async (version, count) => {
+  const code = "app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, timeout: 7000 }));";
+  expect(failures(await reviewOf(server('web', code, { 'http-proxy-middleware': version })), '1.1')).toHaveLength(count);
+});
+
+it('joins a NestJS stub to its generated controller, and lets no route wait for an unsent call', async () => {
+  const { review, entriesOf, waitingFor } = await reviewed('nest-grpc-stub');
+  expect(edges(review)).toEqual(['web -> stock']);
+  expect(entriesOf('stock')).toEqual(['GrpcMethod count']);
+  expect(entriesOf('web').filter((name) => !waitingFor('stock')?.includes(name))).toEqual(['GET /watched', 'GET /unsent']);
+});
+
+it('does not report a stub under an interceptor with a timeout', async () => {
+  const code = (operator: string) => `import { ClientGrpcProxy } from '@nestjs/microservices';
+    import { delay, firstValueFrom, timeout } from 'rxjs';
+    export class Limit { intercept(context, next) { return next.handle().pipe(${operator}(5000)); } }
+    const stub = new ClientGrpcProxy({ url: process.env.STOCK_URL }).getService('Stock');
+    app.get('/left', () => firstValueFrom(stub.count({})));`;
+  expect(failures(await reviewOf(server('web', code('timeout'))), '1.1')).toEqual([]);
+  expect(failures(await reviewOf(server('web', code('delay'))), '1.1')).toHaveLength(1);
+});
+
+it.each(['one.proxy', '{ target: one.proxy.target }'])('keeps every target of a table of proxies: %s', async (options) => {
+  const code = `import { createProxyMiddleware } from 'http-proxy-middleware';
+    const table = [{ url: '/a', proxy: { target: 'http://users' } }, { url: '/b', proxy: { target: 'http://stock' } }];
+    table.forEach((one) => app.use(one.url, createProxyMiddleware(${options})));`;
+  const review = await reviewOf({ ...server('web', code), ...server('users'), ...server('stock') });
+  expect(review.serviceDependencies?.map(({ peer, timeouts }) => `${peer}: ${timeouts.map(({ state }) => state).join()}`)).toEqual([
+    'stock: none',
+    'users: none',
+  ]);
+});
+
+it('judges the breaker of a proxy like that of any request', async () => {
+  const verdicts = async (code: string) => {
+    const review = await reviewOf({ ...server('web', code), ...server('users') });
+    return ['1.6', '2.1', '2.4'].map((id) => itemOf(review, id).verdict);
+  };
+  const proxied = await verdicts("app.use(require('express-http-proxy')(process.env.USERS_URL));");
+  expect(proxied).toEqual(await verdicts(route('/a', 'fetch(process.env.USERS_URL)')));
+  expect(proxied[1]).toBe('fail');
+});
