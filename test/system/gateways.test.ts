@@ -7,11 +7,11 @@ const cases = readCases(path.resolve(import.meta.dirname, '../../fixtures/cases'
 
 async function reviewed(name: string) {
   const review = await reviewOf(Object.fromEntries(cases.find((one) => one.name === `gateways/${name}`)?.files ?? []));
-  const entriesOf = (service: string) => review.services?.find((one) => one.name === service)?.entryPoints?.map((one) => one.name) ?? [];
+  const entriesOf = (service: string) => review.services?.find((one) => one.name === service)?.entryPoints.map((one) => one.name) ?? [];
   const waitingFor = (peer: string) =>
     review.serviceDependencies
       ?.find((row) => row.peer === peer)
-      ?.failsWith?.flatMap(({ service, entryPoints }) => entryPoints.map((index) => entriesOf(service)[index]));
+      ?.failsWith.flatMap(({ service, entryPoints }) => entryPoints.map((index) => entriesOf(service)[index]));
   return { review, entriesOf, waitingFor };
 }
 
@@ -47,14 +47,18 @@ it('does not report a stub under an interceptor with a timeout', async () => {
   expect(failures(await reviewOf(server('web', code('delay'))), '1.1')).toHaveLength(1);
 });
 
-it.each(['one.proxy', '{ target: one.proxy.target }'])('keeps every target of a table of proxies: %s', async (options) => {
+it.each([
+  ['one.proxy', 'unknown'],
+  ['{ target: one.proxy.target }', 'none'],
+  ["'/old', { target: one.proxy.target }", 'none'],
+])('keeps every target of a table of proxies: %s', async (options, timeout) => {
   const code = `import { createProxyMiddleware } from 'http-proxy-middleware';
     const table = [{ url: '/a', proxy: { target: 'http://users' } }, { url: '/b', proxy: { target: 'http://stock' } }];
     table.forEach((one) => app.use(one.url, createProxyMiddleware(${options})));`;
   const review = await reviewOf({ ...server('web', code), ...server('users'), ...server('stock') });
   expect(review.serviceDependencies?.map(({ peer, timeouts }) => `${peer}: ${timeouts.map(({ state }) => state).join()}`)).toEqual([
-    'stock: none',
-    'users: none',
+    `stock: ${timeout}`,
+    `users: ${timeout}`,
   ]);
 });
 
@@ -66,4 +70,13 @@ it('judges the breaker of a proxy like that of any request', async () => {
   const proxied = await verdicts("app.use(require('express-http-proxy')(process.env.USERS_URL));");
   expect(proxied).toEqual(await verdicts(route('/a', 'fetch(process.env.USERS_URL)')));
   expect(proxied[1]).toBe('fail');
+});
+
+it.each([
+  "app.use(createProxyMiddleware({ target: 'http://users', router: { '/b': 'http://stock' } }));",
+  "for (const one of [{ target: 'http://users' }, { target: 'http://stock' }]) app.use(createProxyMiddleware(one));",
+  "for (const target of ['http://users', 'http://stock']) app.use(createProxyMiddleware({ target }));",
+])('keeps both targets of %s', async (code) => {
+  const web = server('web', `import { createProxyMiddleware } from 'http-proxy-middleware';\n${code}`);
+  expect(edges(await reviewOf({ ...web, ...server('users'), ...server('stock') }))).toEqual(['web -> stock?', 'web -> users?']);
 });

@@ -4,7 +4,7 @@ import { operationsIn } from '../../link/callgraph/index.ts';
 import { API_CLIENT_FACTORY, HTTP_REQUEST, PROXY_PACKAGE, SUBGRAPH_LIST } from '../../link/heuristics/index.ts';
 import type { AddressSource } from '../../link/index.ts';
 import { argumentId, callsNamed, locate, rootOf, type FileUnit, type ValueId } from '../../link/ir/index.ts';
-import { callees, calleeText, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { absent, argument, callees, calleeText, libraryCalleeOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { clientOf } from '../deadlines/index.ts';
 import { addressSources, EACH } from './address-sources.ts';
 
@@ -59,11 +59,14 @@ function proxies(program: Program, unit: FileUnit): readonly AddressSource[] {
   };
   return unit.facts.calls
     .filter((call) => isProxy(call.callee) || isProxy(argumentId(call, 0)))
-    .flatMap((call) => [
-      ...[0, 1].flatMap((position) => ofArguments(program, { unit, call }, [position])),
-      ...ofArguments(program, { unit, call }, [0], ['routes', EACH]),
-      ...ofArguments(program, { unit, call }, [0], ['router', EACH]),
-    ]);
+    .flatMap((call) => {
+      const ref = { unit, call };
+      const listed = (key: string): readonly AddressSource[] => ofArguments(program, ref, [0], [key, EACH]);
+      // `clients` has its target. A search for an absent option would count as another, unknown one.
+      if (libraryCalleeOf(program, ref)?.operation.is === 'client')
+        return program.property(argument(program, ref, 0) ?? absent, 'router').is === 'object' ? listed('router') : [];
+      return [...[0, 1].flatMap((position) => ofArguments(program, ref, [position])), ...listed('routes'), ...listed('router')];
+    });
 }
 
 /** `new IntrospectAndCompose({ subgraphs: [{ name, url }] })`. */

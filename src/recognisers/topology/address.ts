@@ -47,11 +47,12 @@ export function clientAddress(program: Program, creation: CallRef, position: num
   return given === UNRESOLVED ? inOptions : given;
 }
 
-/** The target of proxy middleware, followed by the unknown path of the incoming request. */
+/** The target of proxy middleware, followed by the unknown path of the incoming request. A `router` may override it. */
 export function forwardedAddress(program: Program, ref: CallRef, place: { argument: number } | { option: string }): Address {
   const options = argument(program, ref, -1) ?? absent;
   const given = 'option' in place ? memberRef(program, options, (key) => key === place.option) : argumentRef(ref, place.argument);
-  const target = typeof given === 'object' ? addressAt(program, given, 0) : UNRESOLVED;
+  const isRouted = memberRef(program, options, (key) => key === 'router') !== undefined;
+  const target = typeof given === 'object' && !isRouted ? addressAt(program, given, 0) : UNRESOLVED;
   return isNamed(target) ? [...target, ...text('/'), ...UNRESOLVED] : UNRESOLVED;
 }
 
