@@ -9,7 +9,10 @@ import { importedFrom } from '../../../models/summaries/index.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { isExportedOrStored } from './unused-clients.ts';
 
-type Step = { readonly unit: FileUnit; readonly use: Use };
+interface Step {
+  readonly unit: FileUnit;
+  readonly use: Use;
+}
 
 const WAITS: readonly string[] = ['firstValueFrom', 'lastValueFrom', 'toPromise'];
 const COLLECTS: readonly string[] = ['toArray', 'reduce', 'scan'];
