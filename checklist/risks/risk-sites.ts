@@ -1,6 +1,7 @@
 /** Joins failing evidence to the system: its service, the entry points that reach it, and its peer. */
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
-import type { Location } from '../../src/link/index.ts';
+import { overlaps } from '../../rules/shared/core/overlaps.ts';
+import type { Location, RetryConstruct } from '../../src/link/index.ts';
 import type { CodeContext, PeerCall } from '../../src/recognisers/index.ts';
 import type { DependencyModel, Peer, ServiceModel } from '../../src/system/index.ts';
 import { placeOf } from '../model/place.ts';
@@ -21,7 +22,7 @@ export interface RiskSite {
   readonly peer: Peer | undefined;
   /** The remote calls that it concerns. */
   readonly calls: readonly PeerCall[];
-  readonly retriesJob: boolean;
+  readonly retryForm: RetryConstruct['form'] | undefined;
 }
 
 /** Faults of a process as a whole. Their evidence may point at a handler, which is no more affected than the others. */
@@ -50,6 +51,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
   const codeAt = new Map(sites.flatMap(({ retries, locks }) => [...retries, ...locks]).map(({ location }) => [keyOf(location), location]));
   const retryAt = new Map(sites.flatMap(({ retries }) => retries).map((retry) => [keyOf(retry.location), retry]));
   const callsAt = indexCalls(system.services);
+  const clients = system.services.flatMap(({ calls }) => calls.filter(({ role }) => role === 'client'));
 
   /** The call or client at the place, else those that the finding points to, else those behind the code. */
   function callsOf(key: string, related: readonly Location[], context: CodeContext | undefined): readonly PeerCall[] {
@@ -78,6 +80,8 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       const identity = `${one.entry.sharedName ?? one.entry.name} ${keyOf(one.entry.location)}`;
       if (!entries.has(identity)) entries.set(identity, one);
     }
+    // An option, such as a reconnect delay, makes no call: its client names the peer.
+    const naming = calls.length > 0 || location === undefined ? calls : clients.filter((client) => overlaps(client.location, location));
     const peer =
       serviceCalled(
         calls,
@@ -85,7 +89,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       ) ??
       peerOf(
         evidence,
-        calls,
+        naming,
         system.dependencies.filter((one) => one.service === service),
       );
     const isUnattributed = service === undefined && system.services.some(({ files }) => files.has(evidence.path));
@@ -98,7 +102,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       entries: [...entries.values()],
       peer,
       calls,
-      retriesJob: retry?.form === 'queue',
+      retryForm: retry?.form,
     };
   };
 }

@@ -167,7 +167,7 @@ function phraseOf(site: RiskSite): string | undefined {
     evidence: { rule, risk = '' },
     judgement,
     calls,
-    retriesJob,
+    retryForm,
   } = site;
   if (judgement?.data?.providerTime !== undefined) return `decides what is newer by a value that is ${judgement.data.providerTime}`;
   const template = rule === undefined ? CHECK_PHRASES[risk] : (RULE_PHRASES[`${rule}/${judgement?.messageId ?? ''}`] ?? RULE_PHRASES[rule]);
@@ -179,7 +179,7 @@ function phraseOf(site: RiskSite): string | undefined {
     ...judgement?.data,
     peer,
     store: name ?? 'its store',
-    retried: retriesJob ? 'jobs' : `calls to ${peer}`,
+    retried: retryForm === 'queue' ? 'jobs' : `${retryForm === 'reconnect' ? 'its connection' : 'calls'} to ${peer}`,
   };
   return template.replace(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '');
 }

@@ -9,16 +9,17 @@ export const GAP = '\0';
 export interface Endpoint {
   readonly scheme?: string | undefined;
   readonly host?: string | undefined;
+  /** A number, or `$PORT` for a variable whose value is not known. */
   readonly port?: string | undefined;
   /** For matching routes only: a webhook's path is its secret. */
   readonly path: string;
   /** What the query says about TLS; 'unknown' when part of the address is missing. */
   readonly tls: 'on' | 'off' | 'absent' | 'unknown';
-  /** The first environment variable in it. */
+  /** The first environment variable in its host. */
   readonly variable?: string | undefined;
   /** The configuration key or injection token that holds its host. */
   readonly setting?: string | undefined;
-  /** Where a manifest sets that variable. */
+  /** Where a manifest sets one of its variables. */
   readonly setAt?: Line | undefined;
   /** It rests on a default in the code that the deployment may override. */
   readonly assumed: boolean;
@@ -35,12 +36,12 @@ export function isLoopback(host: string): boolean {
 
 /** Substitutes the variables and parses the result. */
 export function resolveEndpoint(address: Address, environment: Environment): Endpoint {
-  const origin: { variable?: string; setAt?: Line | undefined; assumed: boolean } = { assumed: false };
+  const [variable, portVariable] = hostAndPortVariables(address);
+  const origin: { setAt?: Line | undefined; assumed: boolean } = { assumed: false };
   const expand = (parts: Address): string =>
     parts
       .map((part) => {
         if (part.kind !== 'variable') return part.kind === 'text' ? part.text : GAP;
-        origin.variable ??= part.name;
         const set = environment.variables.find(({ name }) => name === part.name);
         origin.setAt ??= set?.at;
         if (set !== undefined) return set.value ?? GAP;
@@ -49,7 +50,7 @@ export function resolveEndpoint(address: Address, environment: Environment): End
       })
       .join('');
   const { host, ...parsed } = parse(expand(address));
-  const isDevelopmentDefault = host !== undefined && isLoopback(host) && origin.variable !== undefined && origin.setAt === undefined;
+  const isDevelopmentDefault = host !== undefined && isLoopback(host) && variable !== undefined && origin.setAt === undefined;
   const first = address.find(({ kind }) => kind !== 'text');
   const setting = first?.kind === 'unresolved' ? first.setting : undefined;
   const others = rivalsOf(address, environment).map((rival) => resolveEndpoint(rival, environment));
@@ -60,13 +61,22 @@ export function resolveEndpoint(address: Address, environment: Environment): End
   return {
     ...parsed,
     ...origin,
+    variable,
     setting,
+    port: parsed.port ?? (portVariable && `$${portVariable}`),
     host: isDevelopmentDefault ? undefined : host,
     assumed: origin.assumed || isDevelopmentDefault,
     ...(isFallback && { isStandIn: true }),
     ...(host !== undefined &&
       alternatives.some((one) => one !== host) && { isStandIn: true, ...(!startsWithVariable && { alternatives }) }),
   };
+}
+
+/** Variables in the scheme, the credentials, the path and the query do not say where an address leads. */
+function hostAndPortVariables(address: Address): readonly (string | undefined)[] {
+  const written = address.map((part) => (part.kind === 'text' ? part.text : part.kind === 'variable' ? GAP + part.name + GAP : ''));
+  const authority = /^(?:[^/?#]*:\/\/)?(?:[^/?#]*@)?([^/?#]*)/.exec(written.join(''))?.[1] ?? '';
+  return authority.split(':').map((piece) => piece.split(GAP)[1]);
 }
 
 /** The addresses that other branches give instead of this one, or instead of the default of its variable. */

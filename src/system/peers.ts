@@ -25,7 +25,7 @@ const PROTOCOLS: Readonly<Partial<Record<PeerCall['category'], string>>> = {
 };
 
 /** Hosts that stand in for a real one in sample configuration. */
-const PLACEHOLDER = /^(www\.)?example\.(com|org|net)$|^(placeholder|dummy|change-?me|todo|undefined|null)$|(^|\.)your[-_]|\.invalid$/;
+const PLACEHOLDER = /^(www\.)?example\.(com|org|net)$|^(placeholder|dummy|change-?me|todo|undefined|null|none)$|(^|\.)your[-_]|\.invalid$/;
 
 /** What a host name can lead to. */
 export interface Known {

@@ -10,6 +10,11 @@ const app = (code: string, dependencies: Files = {}): Files => ({
   'src/main.ts': code,
 });
 const run = (awaited: string): string => `\nexport async function run(input) { await ${awaited}; }`;
+const request = (options: string): Files => app(`import axios from 'axios';${run(`axios.request({ ${options} })`)}`);
+const withCrmAt = (url: string): Files => ({
+  ...app("import express from 'express'; express().get('/', () => fetch(process.env.CRM_URL)).listen(80);"),
+  'docker-compose.yml': `services:\n  app:\n    build: .\n    environment:\n      - CRM_URL=${url}\n`,
+});
 
 const nest = `import { Inject, Controller } from '@nestjs/common'; import { NestFactory } from '@nestjs/core';
   import { ClientProxy, ClientProxyFactory, ClientsModule, EventPattern, Transport } from '@nestjs/microservices';`;
@@ -26,7 +31,27 @@ const factory = `class Crm { constructor({ url }) { this.url = url; } async load
 const slack = "import { WebClient } from '@slack/web-api'; const slack = new WebClient('token');";
 
 describe('peer names', () => {
+  it('names the client whose option reconnects', async () => {
+    const { systemRisks = [] } = await reviewOf(
+      app(`${slack} import Redis from 'ioredis'; const redis = new Redis({ retryStrategy: () => 100 });${run("redis.get('a')")}`),
+    );
+    expect(systemRisks.map(({ what }) => what).join(' ')).toContain('retries its connection to Redis with no attempt limit seen.');
+  });
+
   it.each<[string, Files, readonly string[]]>([
+    ['a local port with a default', app(run('fetch(`http://localhost:${process.env.PORT || "4100"}/a`)')), ['localhost:4100']],
+    ['an unknown local port', app(run('fetch(`http://localhost:${process.env.PORT}/a`)')), ['localhost:$PORT']],
+    [
+      'a host among other variables',
+      app(run('fetch(`${process.env.SCHEME}://${process.env.USER}:x@${process.env.CRM_HOST}:${process.env.PORT}/a`)')),
+      ['$CRM_HOST'],
+    ],
+    ['a variable in the query', app(run('fetch(`https://${input}/a?key=${process.env.KEY}`)')), ['HTTP (unresolved)']],
+    ['an empty base URL', request("url: 'https://crm.io/a', baseURL: ''"), ['crm.io']],
+    ['a full URL beside a base URL', request("url: 'https://crm.io/a', baseURL: 'https://erp.io'"), ['crm.io']],
+    ['a path after its base URL', request("baseURL: 'https://erp.io', url: 'a'"), ['erp.io']],
+    ['an address that is set to none', withCrmAt('none'), ['$CRM_URL']],
+    ['a host that starts with none', withCrmAt('http://nonesuch'), ['nonesuch']],
     ['a Nest proxy', app(rabbit + run("c.send('take', 1)")), ['RabbitMQ']],
     [
       'a Nest client by its token',

@@ -22,6 +22,7 @@ import { injectedName } from './injected-name.ts';
 
 export const UNRESOLVED: Address = [{ kind: 'unresolved' }];
 const VARIABLE_NAME = /^[A-Z][A-Z\d]*_[A-Z\d_]+$/;
+const BASE_OPTIONS = ['baseurl', 'base_url', 'prefixurl'];
 /** Options under which clients nest their connection settings. */
 const NESTED_OPTIONS = ['connection', 'socket', 'redis', 'options', 'options.client'];
 
@@ -89,9 +90,16 @@ export function optionObjects(program: Program, options: Abstract): readonly Abs
     .filter(isGiven);
 }
 
+/** `url` is relative to `baseURL`, unless it has a host of its own. */
 function addressOption(program: Program, options: Abstract): Address {
-  const written = memberRef(program, options, (key) => ADDRESS_OPTION.test(key));
-  return written === undefined ? UNRESOLVED : addressAt(program, written, 0);
+  const [base, own] = [true, false].map((isBase) => {
+    const written = memberRef(program, options, (key) => ADDRESS_OPTION.test(key) && BASE_OPTIONS.includes(key.toLowerCase()) === isBase);
+    return written && addressAt(program, written, 0);
+  });
+  if (base === undefined || own === undefined) return own ?? base ?? UNRESOLVED;
+  // Beside a base, a variable is more likely a path than a second host.
+  const isFullUrl = own[0]?.kind === 'text' && own[0].text.includes('://');
+  return isFullUrl || !isNamed(base) ? own : [...base, ...text('/'), ...own];
 }
 
 function argumentAddress(program: Program, ref: CallRef, position: number, depth = 0): Address {
