@@ -28,6 +28,29 @@ const STRIPE = `import Stripe from 'stripe'; const stripe = new Stripe(process.e
 const MAIL = `import nodemailer from 'nodemailer'; const mailer = nodemailer.createTransport({});`;
 const ROW = '`place` writes `orders` and `shipments` with no common transaction.';
 
+describe('the pair that a function shows', () => {
+  const CREATE = 'await db.members.create({ data: { id } });';
+  const UPDATES = ['orders', 'shipments'].map((table) => `await db.${table}.update({ where: { id }, data: { state: 1 } });`).join(' ');
+
+  it.each([
+    ['a get-or-create', `if (known) return known.id; return ${CREATE}`, false],
+    ['the creation of a missing value', `if (!known) known = ${CREATE} console.log(known);`, false],
+    ['a token refresh', 'if (known.expiry < Date.now()) await db.members.update({ where: { id }, data: { accessToken: id } });', false],
+    ['clean-up before a throw', `if (known.failed) { ${CREATE} throw new Error(); }`, false],
+    ['a creation unless a flag is set', `if (!known.isGuest) ${CREATE}`, true],
+    ['a creation on every run', CREATE, true],
+    ['a creation after a refusal', `if (known) throw new Error(); return ${CREATE}`, true],
+    ['a token that every run saves', 'await db.members.update({ where: { id }, data: { accessToken: id } });', true],
+  ])('beside %s', async (_, helper, isNamed) => {
+    const found = await rows(`${PRISMA} async function prepare(id, known) { ${helper} }`, `await prepare(id, extra); ${UPDATES}`);
+    expect(found).toEqual([isNamed ? '`place` writes `members` and `orders` with no common transaction.' : ROW]);
+  });
+
+  it('has an occasional write if there is no other', async () => {
+    expect(await rows(PG, 'if (!extra) await order(db, id); await ship(db, id);')).toEqual([ROW]);
+  });
+});
+
 describe('separate writes', () => {
   it.each([
     ['pg', PG, 'await order(db, id); await ship(db, id);'],
