@@ -27,7 +27,7 @@ import {
   presentIds,
   sameKey,
 } from '../../../link/ir/index.ts';
-import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { textOf, variableNamesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { keyText } from '../../../models/side-effects/index.ts';
 import type { Primitive } from '../model/acquisition.ts';
@@ -106,7 +106,11 @@ export function isInCounterpartMethod(program: Program, { unit, call }: CallRef,
 export function isInGenericDelete(program: Program, ref: CallRef, { ref: acquire }: Primitive): boolean {
   const { unit, call } = ref;
   const key = unit.argument(call, 0);
-  if (shareTopLevelFunction(unit, acquire.call, call)) return false;
+  // The methods that a factory returns are as separate as those of a class.
+  const isInside = (inner: CallEvent, outer: CallEvent): boolean =>
+    functionAndParents(unit, inner.function).some(({ id }) => id === outer.function);
+  const areSiblings = !isInside(call, acquire.call) && !isInside(acquire.call, call);
+  if (shareTopLevelFunction(unit, acquire.call, call) && !areSiblings) return false;
   const name = functionName(unit, call.function);
   const isLockCode = [...allEnclosingFunctionNames(ref), enclosingClassName(unit, call.function)].some(hasLockingWord);
   const isBesideLockMethod = !isLockCode && allEnclosingFunctionNames(acquire).some(hasLockingWord);
