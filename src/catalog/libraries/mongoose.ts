@@ -162,7 +162,7 @@ export default {
     deleteMany: registered('deleteMany', ['pre deleteMany', 'post deleteMany']),
   },
   // The driver's version bounds are not those of Mongoose.
-  retries: { driver: { ...mongodb.retries.driver, defaultIn: {} } },
+  retries: { driver: { ...mongodb.retries.driver, defaultIn: { present: '>=6.9.0' } } },
   terms: {
     'tests-version': { names: ['optimisticConcurrency'], evidence: [{ kind: 'source', version: '8.24.15', file: 'lib/document.js', says: 'with it, the delta of every save tests and raises the version' }] },
     'names-version': { names: ['versionKey'], evidence: [{ kind: 'source', version: '8.24.15', file: 'lib/schema.js', says: 'optimisticConcurrency needs a versionKey' }] },

@@ -36,5 +36,5 @@ export default {
       fix: 'set `socketTimeoutMS: 10000` in the options that `useFactory` returns, above any `maxAwaitTimeMS`',
     },
   },
-  retries: mongoose.retries,
+  retries: { driver: { ...mongoose.retries.driver, defaultIn: { present: '>=10' } } },
 } as const satisfies LibraryFacts;
