@@ -3,14 +3,15 @@ import { callsTo } from '../../link/callgraph/index.ts';
 import { locate, type FileUnit } from '../../link/ir/index.ts';
 import type { ImplicitRetry, Location, RetryConstruct } from '../../link/program-facts.ts';
 import { sitesAt } from '../../link/query/index.ts';
-import { libraryCalleeOf, type CallRef, type Program } from '../../link/values/index.ts';
-import { usesOfClient } from '../deadlines/index.ts';
+import { libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
+import { clientOf, usesOfClient } from '../deadlines/index.ts';
 import { libraryRetry } from './nested/library-layer.ts';
 import { configuredAttempts } from './options/attempt-limit.ts';
 import { hasOption } from './options/config.ts';
+import { retriesByDefault } from './options/default-versions.ts';
 import { describeOptionSite } from './options/describe.ts';
 import { configuredDelay } from './options/effective-delay.ts';
-import { isWriteSentOnce } from './options/http-methods.ts';
+import { defaultSkipsRequest, isWriteSentOnce } from './options/http-methods.ts';
 import { callSpan, reportedRetryOption } from './options/report-location.ts';
 import { switchInOptions } from './options/retry-switch.ts';
 import { defaultRetrySites, retryConfigOf, type OptionSite } from './options/site.ts';
@@ -39,12 +40,21 @@ export function implicitRetry(program: Program, ref: CallRef): ImplicitRetry | u
   return { attempts: count, delay: endsBeforeBackoff ? 'constant' : shape, jitter: hasJitter, asked: site.facts.asked };
 }
 
+/** The library retries by default, but the client was not found, or its version or options leave the count open. */
+export function hasUnknownRetries(program: Program, ref: CallRef, { library, operation, on }: OperationCallee): boolean {
+  if (!Object.values(library.retries ?? {}).some(retriesByDefault)) return false;
+  const sites = defaultRetrySites(program, ref).filter(isClientOrStandaloneCall);
+  if (sites.length === 0) return operation.is !== 'client' && clientOf(program, on) === undefined;
+  return sites.some((site) => configuredAttempts(retryConfigOf(program, site)).kind === 'unknown');
+}
+
 /** The call, or every call on the client, has an HTTP method that the library does not retry. */
 function sendsEachRequestOnce(program: Program, site: OptionSite): boolean {
-  if (site.facts.methods === undefined) return false;
-  if (site.callee.operation.is !== 'client') return isWriteSentOnce(program, site);
+  if (site.facts.methods === undefined && !site.facts.attempts.defaultOnlyForReads) return false;
+  const isSentOnce = (request: OptionSite): boolean => isWriteSentOnce(program, request) || defaultSkipsRequest(program, request);
+  if (site.callee.operation.is !== 'client') return isSentOnce(site);
   const requests = usesOfClient(program, site.ref.unit, site.ref.call).flatMap(({ ref }) => defaultRetrySites(program, ref));
-  return requests.length > 0 && requests.every((request) => isWriteSentOnce(program, request));
+  return requests.length > 0 && requests.every(isSentOnce);
 }
 
 /** The default retries of a client or call that the code neither disables nor configures. */

@@ -79,6 +79,10 @@ export interface PeerCall {
   readonly category: Category;
   /** The catalog does not know whether services keep their records in this vendor's product. */
   readonly mayBeStore?: true;
+  /** Its library may retry it, but the facts on its client do not say. */
+  readonly hasUnknownRetries?: true;
+  /** It reads a path such as `/health`. */
+  readonly asksForHealth?: true;
   /** What its library and the options of its client say that it connects to. */
   readonly product?: Product | undefined;
   /** For an ORM whose options do not tell: the database that the schema or the installed driver implies. */

@@ -23,7 +23,7 @@ import { lookUpOption } from '../../../models/summaries/index.ts';
 import { configuredAttempts, singleAttemptOption } from '../options/attempt-limit.ts';
 import type { AttemptLimit, RetryConfig } from '../options/config.ts';
 import { defaultAttemptsInVersion } from '../options/default-versions.ts';
-import { pluginSkipsRequest, retriedMethods } from '../options/http-methods.ts';
+import { defaultSkipsRequest, pluginSkipsRequest, retriedMethods } from '../options/http-methods.ts';
 import { switchOfRequest, type OptionSource } from '../options/retry-switch.ts';
 import { layerWithAttempts } from './layer.ts';
 import { retryPluginOf } from './retry-plugins.ts';
@@ -111,6 +111,7 @@ export function libraryRetry(program: Program, ref: CallRef, callee: OperationCa
   const defaultAttempts = defaultAttemptsInVersion(program, client?.creation?.unit ?? ref.unit, library, facts);
   const config: RetryConfig = { program, facts, options: source?.options ?? { is: 'undefined' }, defaultAttempts };
   if (!isMethodRetried(program, ref, callee, config)) return undefined;
+  if (source === undefined && defaultSkipsRequest(program, { ref, callee, facts })) return undefined;
   const state = switchOfRequest(program, ref, library, facts, sources);
   const versionNeverRetries = defaultAttempts?.kind === 'finite';
   if (state !== 'on' && !versionNeverRetries) {

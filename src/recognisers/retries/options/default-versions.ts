@@ -32,7 +32,7 @@ export function defaultAttemptsInVersion(
   return { kind: 'unknown', reason: `the default retries of this version of ${library.title} are not verified` };
 }
 
-function retriesByDefault({ asked, form, attempts }: RetryFacts): boolean {
+export function retriesByDefault({ asked, form, attempts }: RetryFacts): boolean {
   const singleAttempt = attempts.counts === 'retries' ? 0 : 1;
   return asked !== 'explicit' && form === 'operation' && attempts.byDefault !== singleAttempt;
 }

@@ -49,6 +49,11 @@ export function isWriteSentOnce(program: Program, site: OptionSite): boolean {
   });
 }
 
+/** Without a count in its options, ofetch sends a POST, PUT, PATCH or DELETE once. */
+export function defaultSkipsRequest(program: Program, { ref, callee, facts }: Pick<OptionSite, 'ref' | 'callee' | 'facts'>): boolean {
+  return facts.attempts.defaultOnlyForReads === true && ['write', 'idempotent'].includes(effectOf(program, ref, callee));
+}
+
 /** Matches retry-axios's `attach(client)` if the client sends only writes, and the plugin retries none of them. */
 export function pluginSkipsAllRequests(program: Program, plugin: OptionSite): boolean {
   const {
