@@ -44,9 +44,11 @@ export function tracedDependencies(
   deadlineAt: ReadonlyMap<string, DeadlineSite>,
 ): readonly TracedDependency[] {
   const usesAt = indexBy(
-    [...deadlineAt.values()].flatMap((site) => (site.subject === 'client' ? site.related.map(({ location }) => ({ site, location })) : [])),
+    [...deadlineAt.values()].flatMap((site) => (site.subject !== 'call' ? site.related.map(({ location }) => ({ site, location })) : [])),
     ({ location }) => location,
   );
+  const namingSites = (at: Location, subject: DeadlineSite['subject']): readonly DeadlineSite[] =>
+    usesAt(at).flatMap(({ site }) => (site.subject === subject ? site : []));
   const latenciesAt = indexBy(
     sites.flatMap(({ latencies }) => latencies),
     ({ location, leadsTo }) => leadsTo ?? location,
@@ -80,7 +82,7 @@ export function tracedDependencies(
       const traced = call.role === 'call' ? latenciesOf(call).flatMap(({ location, clients = [] }) => [location, ...clients]) : [];
       const placed = [call.location, ...traced].flatMap((at) => siteAt(at) ?? []);
       // An injected HTTP client is judged at its module, which names its uses.
-      const injected = call.category === 'http' ? usesAt(call.location).map(({ site }) => site) : [];
+      const injected = call.category === 'http' ? namingSites(call.location, 'client') : [];
       const isPresumed = call.role === 'call' && latenciesAt(call.location).length === 0;
       const own = call.client ? [siteAt(call.client) ?? []].flat() : isPresumed ? clientsInServices(call, dependency) : [];
       const found = [placed, injected].find(({ length }) => length > 0) ?? own;
@@ -99,7 +101,13 @@ export function tracedDependencies(
         siteAt,
       ),
     ];
-    const decided = deadlines.filter(({ deadline }) => deadline.kind !== 'unknown' || deadline.elsewhere !== true);
+    const decided = deadlines.flatMap((site) => {
+      if (!isLeftToCallers(site)) return site;
+      const callers = namingSites(site.location, 'wrapper').filter((one) => service.files.has(one.location.path) && !isLeftToCallers(one));
+      if (site.subject === 'wrapper' || callers.some((one) => deadlines.includes(one))) return [];
+      // Callers that differ may serve other peers.
+      return timeoutsOf(callers).length === 1 ? callers : site;
+    });
     const deciding = decided.length > 0 ? decided : deadlines;
     const foreign = unique(all.flatMap(({ location }) => latenciesAt(location))).flatMap((one) =>
       foreignRetries(one, all, callsAt(one.location)),
@@ -146,6 +154,8 @@ export function tracedDependencies(
     return { dependency, row, deadlines: deciding, untraced: unknown, retries };
   });
 }
+
+const isLeftToCallers = ({ deadline }: DeadlineSite): boolean => deadline.kind === 'unknown' && deadline.elsewhere === true;
 
 function untracedTimeouts(
   untraced: readonly Call[],

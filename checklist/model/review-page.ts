@@ -152,6 +152,8 @@ export interface PageDependency {
   readonly users?: readonly DependencyUser[];
   /** The entry points that can wait for one of its calls or that it feeds, as indexes into each service's `entryPoints`. */
   readonly awaitedBy?: readonly { readonly service: string; readonly entryPoints: readonly number[] }[];
+  /** Replaces their count where tracing was incomplete: `not traced`, `at least 3 entry points`. */
+  readonly awaitedByText?: string;
 }
 
 export interface DependencyUser {

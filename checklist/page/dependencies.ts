@@ -11,6 +11,7 @@ import { placeOf, siteKey } from '../model/place.ts';
 import type { AffectedEntryPoints, DependencyUser, PageDependency, Retry, ServiceDependency } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { cellOf } from './cells.ts';
+import { awaitedByText, callsMade, isOnlyProbed, isUnreached, ONLY_PROBE, ownTraffic } from './reach.ts';
 import { isListed, withHelperFaults } from './retry-table.ts';
 
 const BACKOFF: Readonly<Record<Retry['backoff'], string>> = {
@@ -29,15 +30,25 @@ export function pageDependencies(reviewed: Reviewed): readonly PageDependency[] 
   const { system, sites, deadlineAt, findings } = reviewed;
   // A service that only receives messages is no call's target. The broker has the row.
   const called = system.edges.filter(({ peer, kind }) => peer.kind !== 'service' || kind === 'sync');
-  const traced = tracedDependencies({ ...system, dependencies: splitByCaller(called) }, sites, deadlineAt).filter(
-    (use) => !isUnusedTarget(use),
-  );
+  const edges = splitByCaller(called).map((edge, _, all) => ownTraffic(edge, all));
+  const traced = tracedDependencies({ ...system, dependencies: edges }, sites, deadlineAt).filter((use) => !isUnusedTarget(use));
   const weightOf = (uses: readonly TracedDependency[]): number =>
     uses.some(({ row }) => row.payments) ? Number.MAX_SAFE_INTEGER : uses.reduce((sum, { row }) => sum + row.calls, 0);
   const peers = [...groupBy(traced, ({ row }) => row.peer).values()].sort((a, b) => weightOf(b) - weightOf(a));
   const untraced = sites.flatMap(({ retries }) => retries.filter((retry) => isListed(retry) && retry.runs.length === 0));
   const reported = new Set(findings.map(({ location }) => siteKey(location)));
-  return [...peers.map((uses) => rowOf(uses, retryCell(uses, untraced, reported))), ...packageRows(reviewed)];
+  const rows = peers.map((uses): PageDependency => {
+    const [first, ...others] = uses.filter(({ dependency }) => !isOnlyProbed(dependency));
+    const whole = rowOf(uses, `retries ${ONLY_PROBE}`);
+    const { users = [], awaitedBy = [] } = whole;
+    const cells = first
+      ? rowOf([first, ...others], retryCell([first, ...others], untraced, reported))
+      : { ...whole, timeout: `timeout ${ONLY_PROBE}: ${whole.timeout}` };
+    const own = uses.map(({ dependency }) => dependency);
+    const text = awaitedByText(own, edges, awaitedBy.flatMap(({ entryPoints }) => entryPoints).length);
+    return { ...cells, users, awaitedBy, ...(text !== undefined && { awaitedByText: text }) };
+  });
+  return [...rows, ...packageRows(reviewed)];
 }
 
 /** Unused code with an unresolved address shows no peer. */
@@ -150,14 +161,28 @@ function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryCo
   const mesh = rows.flatMap(({ meshAttempts = 1 }) => (meshAttempts > 1 ? meshAttempts : []));
   const layers = [
     ...libraryLayer(rows),
-    ...codeLayer(own, faulty),
+    ...codeLayer(own, faulty, own.length > 0 && uses.some(hasSingleCall) ? 'your code retries some calls' : 'your code retries'),
     ...(mesh.length > 0 ? [`the mesh retries (${either(mesh)} attempts)`] : []),
   ];
   if (layers.length > 0) return layers.join('; ');
   if (nearby.length > 0) return SEE_RETRIES;
   const notes = uses.flatMap(({ deadlines }) => deadlines).flatMap(({ remedy }) => remedy.notes ?? []);
   if (notes.some(({ tag }) => tag === 'retried write')) return 'retries unknown: a write may be sent again';
-  return rows.some(({ calls }) => calls > 0) ? 'no retry seen' : 'retries unknown: no call traced';
+  if (rows.every(({ calls }) => calls === 0)) return 'retries unknown: no call traced';
+  const isLost = ({ dependency: edge }: TracedDependency): boolean =>
+    edge.calls.some((call) => call.hasUnknownRetries ?? call.untraced) ||
+    (untraced.some((retry) => wrapsCalls(retry) && edge.service.files.has(retry.location.path)) &&
+      callsMade(edge).some((call) => isUnreached(call, edge)));
+  return uses.some(isLost) ? 'retries not traced' : 'no retry seen';
+}
+
+const wrapsCalls = ({ form }: RetryConstruct): boolean => form !== 'option' && form !== 'reconnect';
+
+/** Whether a call lies outside all of the project's retries. A poller does not repeat what a request waits for. */
+function hasSingleCall({ dependency, retries }: TracedDependency): boolean {
+  if (retries.every(({ stored }) => stored) && [...dependency.failsWith].some(({ by }) => by === 'request')) return true;
+  const repeated = new Set(retries.flatMap(({ runs }) => runs.map(({ location }) => siteKey(location))));
+  return retries.every(wrapsCalls) && callsMade(dependency).some(({ location }) => !repeated.has(siteKey(location)));
 }
 
 /** Different values belong to different calls. */
@@ -167,16 +192,15 @@ function libraryLayer(rows: readonly ServiceDependency[]): readonly string[] {
 }
 
 /** The `possible` retries may repeat the same calls, so no policy is stated that one of them contradicts. */
-function codeLayer(own: readonly RetryConstruct[], possible: readonly RetryConstruct[]): readonly string[] {
+function codeLayer(own: readonly RetryConstruct[], possible: readonly RetryConstruct[], lead: string): readonly string[] {
   const [policy, ...others] = new Set(own.map(codePolicy));
   if (policy === undefined) return possible.length > 0 ? ['your code may retry it (see guideline 3)'] : [];
-  if (others.length > 0) return ['your code retries (policies differ, see guideline 3)'];
-  return [
-    `your code retries (${possible.every((retry) => codePolicy(retry) === policy) ? policy : 'policies may differ, see guideline 3'})`,
-  ];
+  if (others.length > 0) return [`${lead} (policies differ, see guideline 3)`];
+  return [`${lead} (${possible.every((retry) => codePolicy(retry) === policy) ? policy : 'policies may differ, see guideline 3'})`];
 }
 
 function codePolicy(retry: RetryConstruct): string {
+  if (retry.stored?.polledAt && retry.delay.kind === 'none') return policyText(retriesFor([], [retry]), ['at the next poll']);
   const delays = retry.delay.kind === 'unknown' && retry.delay.elsewhere ? ['no backoff'] : undefined;
   return policyText(retriesFor([], [withHelperFaults(retry)]), delays);
 }
@@ -205,6 +229,7 @@ function packageRows({ gaps, system, sites }: Reviewed): readonly PageDependency
     name,
     timeout: 'timeout unknown: package not followed',
     retries: mayRetry.has(path) ? SEE_RETRIES : 'retries unknown: package not followed',
+    awaitedByText: 'not traced',
     at: placeOf({ path, line }),
     users: system.services
       .filter(({ files }) => files.has(path) || others.some((gap) => files.has(gap.path)))

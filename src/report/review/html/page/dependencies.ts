@@ -126,10 +126,10 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
         ? h(
             'details',
             { name: 'reach' },
-            h('summary', {}, count(entryPoints.length, 'entry point')),
+            h('summary', {}, row.awaitedByText ?? count(entryPoints.length, 'entry point')),
             h('ul', { class: 'card', tabindex: 0 }, listed, rest),
           )
-        : h('small', {}, 'no route or job seen to wait'),
+        : h('small', {}, row.awaitedByText ?? 'no route or job seen to wait'),
     ),
   );
 }
