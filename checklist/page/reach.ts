@@ -41,6 +41,10 @@ export function awaitedByText(edges: readonly DependencyModel[], all: readonly D
   const sharing = edges.filter((edge) => callsMade(edge).some((call) => isShared(call, edge, all)));
   const isOwn = (edge: DependencyModel): boolean =>
     [...edge.failsWith].some(({ waitsFor }) => callsMade(edge).some((call) => waitsFor.has(call) && !isShared(call, edge, all)));
-  if (!sharing.every(isOwn)) return `up to ${count(waiting, 'entry point')}`;
+  const proved = new Set(
+    edges.flatMap(({ failsWith, unprovedWaiters }) => [...failsWith].filter((entry) => unprovedWaiters?.has(entry) !== true)),
+  );
+  const hasUnproved = edges.some(({ failsWith }) => [...failsWith].some((entry) => !proved.has(entry)));
+  if (hasUnproved || !sharing.every(isOwn)) return `up to ${count(waiting, 'entry point')}`;
   return isLost || sharing.length > 0 ? `at least ${count(waiting, 'entry point')}` : undefined;
 }

@@ -4,7 +4,7 @@ import type { FileSites } from '../link/index.ts';
 import type { Topology } from '../recognisers/index.ts';
 import { chainsOf } from './chains.ts';
 import { connectionsOf } from './dependencies.ts';
-import { failsWith, requestsOf } from './graph.ts';
+import { requestsOf, withCallers, withOwnWaiters } from './graph.ts';
 import { hopsOf } from './hops.ts';
 import { joinServices } from './joins/index.ts';
 import { topicsOf } from './messaging.ts';
@@ -41,9 +41,9 @@ export function buildSystem(input: SystemInput): SystemData {
     connectionsOf(service, { services, stores, topology: input.topology }, deployment.mesh),
   );
   const requests = requestsOf(connections, services);
-  const dependencies = connections
-    .filter(({ peer }) => peer !== DIRECT_CALLERS)
-    .map((connection) => ({ ...connection, failsWith: failsWith(connection, requests) }));
+  const direct = connections.filter(({ peer }) => peer !== DIRECT_CALLERS).map(withOwnWaiters);
+  const hopsByHost = hopsOf(direct, [], services, input.topology);
+  const dependencies = direct.map((dependency) => withCallers(dependency, hopsByHost, services));
   const { edges, joins, unjoined } = joinServices(services, dependencies, input, servicesAt);
   const hops = hopsOf(edges, joins, services, input.topology);
   return {

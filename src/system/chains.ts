@@ -34,13 +34,18 @@ function chainsFrom(first: readonly Hop[], edges: ReadonlyMap<string, readonly (
     const arrivals = new Map<EntryModel | undefined, ChainModel>();
     for (const chain of chains.toReversed()) for (const route of chain.hops.at(-1)?.routes ?? []) arrivals.set(route, chain);
     for (const hops of edges.get(chains[0]?.services.at(-1) ?? '') ?? []) {
-      const longer = hops.filter(({ entry }) => arrivals.has(entry)).map((hop) => extended(arrivals.get(hop.entry), hop));
+      // A request may come back to a service, but is followed through each route only once.
+      const longer = hops
+        .filter(({ entry }) => arrivals.get(entry)?.hops.every((earlier) => earlier.entry !== entry))
+        .map((hop) => extended(arrivals.get(hop.entry), hop));
       const [one] = longer;
-      if (one?.cycle === false && paths.length < MAX_PATHS) paths.push(longer);
-      else if (one?.services[0] === one?.services.at(-1)) cycle ??= one;
+      if (one === undefined) continue;
+      if (paths.length < MAX_PATHS) paths.push(longer);
+      const repeatsOnce = new Set(one.services).size === one.hops.length;
+      if (repeatsOnce && one.services[0] === one.services.at(-1)) cycle ??= one;
     }
   }
-  return [cycle, paths.at(-1)?.[0]].filter((chain) => chain !== undefined);
+  return [cycle, paths.findLast(([one]) => one?.cycle === false)?.[0]].filter((chain) => chain !== undefined);
 }
 
 function extended(chain: ChainModel | undefined, hop: Hop): ChainModel {

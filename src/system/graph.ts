@@ -1,6 +1,6 @@
 /** Synchronous calls between services: their routes, and how a failure spreads along them. */
 import { isSameEntry } from './entry-points.ts';
-import type { Connection, EntryModel, ServiceModel, ServiceRequest } from './model.ts';
+import type { Connection, DependencyModel, EntryModel, Hop, ServiceModel, ServiceRequest } from './model.ts';
 import { routesCalled } from './routes.ts';
 
 function isBetweenServices({ peer, kind, inferred }: Connection): boolean {
@@ -22,19 +22,28 @@ export function requestsOf(connections: readonly Connection[], services: readonl
   });
 }
 
-/** The entry points that fail with a peer. A request whose route is not known may reach any route of its service. */
-export function failsWith({ service, calls, consumers }: Connection, requests: readonly ServiceRequest[]): ReadonlySet<EntryModel> {
-  const failing = new Set(
-    service.entries.filter(
-      (entry) => calls.some((call) => entry.waitsFor.has(call)) || consumers.some((consumer) => isSameEntry(consumer.entry, entry)),
-    ),
+/** Adds the entry points of its own service that fail with the peer. */
+export function withOwnWaiters(connection: Connection): DependencyModel {
+  const { service, calls, consumers } = connection;
+  const own = service.entries.filter(
+    (entry) => calls.some((call) => entry.waitsFor.has(call)) || consumers.some((consumer) => isSameEntry(consumer.entry, entry)),
   );
-  for (const entry of failing) {
-    if (entry.by !== 'request') continue;
-    for (const { from, to, call, routes } of requests) {
-      if (!(routes.length > 0 ? routes : to.entries).includes(entry)) continue;
-      for (const caller of from.entries) if (caller.waitsFor.has(call)) failing.add(caller);
+  return { ...connection, failsWith: new Set(own) };
+}
+
+/** Adds their callers in other services. A request whose route is not known may reach any route of its service. */
+export function withCallers(dependency: DependencyModel, hops: readonly Hop[], services: readonly ServiceModel[]): DependencyModel {
+  function spreadOver(usable: readonly Hop[]): ReadonlySet<EntryModel> {
+    const failing = new Set(dependency.failsWith);
+    for (const route of failing) {
+      if (route.by !== 'request') continue;
+      const owner = services.find(({ entries }) => entries.includes(route));
+      for (const { edge, entry, routes } of usable)
+        if (entry && (routes.length > 0 ? routes.includes(route) : edge.peer.name === owner?.name)) failing.add(entry);
     }
+    return failing;
   }
-  return failing;
+  const failsWith = spreadOver(hops);
+  const proved = spreadOver(hops.filter(({ inferred, routes }) => !inferred && routes.length > 0));
+  return { ...dependency, failsWith, unprovedWaiters: new Set([...failsWith].filter((entry) => !proved.has(entry))) };
 }

@@ -46,14 +46,20 @@ export function routesCalled(
   // What follows a segment without a slash is a query.
   const beforeQuery = hasPrefix && !prefix.endsWith('/') ? routesServing(prefix, served) : [];
   const mounts = served.filter((entry) => isMount(entry) && entry.paths.some((start) => isBelow(path, start)));
-  return firstFilled(beforeQuery, matched, mounts) ?? (hasPrefix && !call.isForwarded ? [] : undefined);
+  const found = firstFilled(beforeQuery, matched, mounts);
+  // A route that passes on its own path is taken to pass on its method too.
+  return namesakesOf(caller, found ?? []) ?? found ?? (hasPrefix && !call.isForwarded ? [] : undefined);
 }
 
 /** Where the path is unknown: the caller's own route, or else any, if the caller is a mount or its service faces the outside. */
 export function likelyRoutes(caller: EntryModel | undefined, isFront: boolean, entries: readonly EntryModel[]): readonly EntryModel[] {
   const mayReachAny = isFront || (caller !== undefined && isMount(caller));
-  const served = entries.filter(({ by }) => mayReachAny && by === 'request');
-  return firstFilled(served.filter(({ name, isMiddleware }) => !isMiddleware && name === caller?.name)) ?? served;
+  const served = entries.filter(({ by }) => by === 'request');
+  return namesakesOf(caller, served) ?? (mayReachAny ? served : []);
+}
+
+function namesakesOf(caller: EntryModel | undefined, routes: readonly EntryModel[]): readonly EntryModel[] | undefined {
+  return firstFilled(routes.filter(({ name, isMiddleware }) => !isMiddleware && name === caller?.name));
 }
 
 /** The middleware that waits for a call, and that the file of one of these routes registers before it. */
@@ -81,7 +87,9 @@ function mayAccept({ name, otherNames }: EntryModel, { effect, method }: PeerCal
 /** Stubs and servers differ in the case of a method's name. */
 function isMethodCalled({ name, handlerName = name, paths }: EntryModel, { callee }: PeerCall): boolean {
   const lastWord = (text: string): string | undefined => text.toLowerCase().split(/[ .]/).at(-1);
-  return paths.length === 0 && [name, handlerName].map(lastWord).includes(lastWord(callee));
+  // The path of a NestJS gRPC handler is made of the names of its controller and service.
+  const isRpc = paths.length === 0 || name.startsWith('Grpc');
+  return isRpc && [name, handlerName].map(lastWord).includes(lastWord(callee));
 }
 
 /** It serves every path below its own: `app.use('/goods', …)`, `app.all('/goods/*', …)`. */

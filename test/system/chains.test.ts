@@ -52,6 +52,48 @@ it.each([
   expect(tableOf(review)).toBeUndefined();
 });
 
+const forward = 'const pass = (path, req) => fetch(`http://stock${path}`, { method: req.method });';
+
+it.each([
+  ['its path', route('/a', "pass('/goods', req)") + route('/b', "pass('/about', req)"), undefined],
+  ['its method', route('/goods', "pass('/goods', req)") + route('/goods', "pass('/goods', req)", 'post'), undefined],
+  [
+    'a forwarded URL',
+    `const on = (req) => fetch('http://stock' + req.originalUrl, { method: req.method });${route('/goods', 'on(req)', 'post')}${route('/other', 'on(req)')}`,
+    undefined,
+  ],
+  ['an unknown path', asks('http://stock/${pick(req)}'), 'up to 2 entry points'],
+])('counts a caller as waiting for a peer by %s', async (_, code, text) => {
+  const stock = route('/goods', '1') + route('/other', '1') + asks('http://pricing/about', '/goods', 'post');
+  const review = await reviewOf({ ...server('web', forward + code), ...server('stock', stock), ...server('pricing') });
+  const row = review.pageDependencies?.find(({ name }) => name === 'pricing');
+  expect(row?.awaitedBy?.map(({ entryPoints }) => entryPoints.length)).toEqual([1, 1]);
+  expect(row?.awaitedByText).toBe(text);
+});
+
+it('follows a request that comes back to a service, and lists each cycle once', async () => {
+  const review = await reviewOf({
+    ...server('web', asks('http://game/next') + asks('http://auth/next', '/token') + asks('http://users/about', '/user')),
+    ...server('game', asks('http://web/token')),
+    ...server('auth', asks('http://web/user')),
+    ...server('users'),
+  });
+  expect(chainsOf(review)).toEqual(['web auth web', 'web game web', 'web game web auth web users']);
+  expect(tableOf(review)?.rows).toHaveLength(5);
+});
+
+it.each([
+  ['/groups', true],
+  ['/other', false],
+])('infers a cycle from an unknown path in %s: %s', async (path, loops) => {
+  const review = await reviewOf({
+    ...server('web', asks('http://group/${pick(req)}', path)),
+    ...server('group', asks('http://web/about', '/groups')),
+  });
+  expect(chainsOf(review).includes('web group web?')).toBe(loops);
+  expect(failures(review, '2.4')).toEqual([]);
+});
+
 it('names the breaker of a hop', async () => {
   const code = `import Breaker from 'opossum'; const guard = new Breaker(() => ${get('http://stock/goods/level')});`;
   const review = await reviewOf({ ...behind, ...server('web', code + route('/a', 'guard.fire()')) });
@@ -125,6 +167,11 @@ it.each([
     'a NestJS gRPC stub',
     nest("onModuleInit() { this.stub = this.grpc.getService('Stock'); } @Get('a') a() { return this.stub.level({}); }"),
     nest(handlers(() => "@GrpcMethod('Stock')")),
+  ],
+  [
+    'a NestJS gRPC stub, under a controller with a prefix,',
+    nest("onModuleInit() { this.stub = this.grpc.getService('Stock'); } @Get('a') a() { return this.stub.level({}); }"),
+    nest(handlers((name) => `@GrpcMethod('Stock', '${name}')`)).replace('@Controller()', "@Controller('stock')"),
   ],
 ])('follows %s to its handler', async (_, sender, receiver) => {
   const review = await reviewOf({ ...behind, ...typed('web', sender), ...typed('stock', receiver) });
