@@ -5,28 +5,31 @@ import type { Connection, Line, ServiceModel } from './model.ts';
 
 /** Only a library's breaker on every call is `code`: nothing checks that a hand-written one works. */
 export function breakerOf(
-  { entries, namesBreaker, calls: ofService }: ServiceModel,
+  { entries, files, namesBreaker, calls: ofService }: ServiceModel,
   all: readonly PeerCall[],
   at: Line,
 ): Connection['breaker'] {
   const made = all.filter(({ role }) => role === 'call');
-  const breakers = made.flatMap((call) => call.breakers ?? []);
+  // In shared code, a call may have its breaker in another service only.
+  const breakersOn = (call: PeerCall): NonNullable<PeerCall['breakers']> => call.breakers?.filter(({ path }) => files.has(path)) ?? [];
+  const isCovered = (call: PeerCall): boolean => breakersOn(call).length > 0;
+  const breakers = made.flatMap(breakersOn);
   if (breakers.length === 0) {
-    const mayHaveOne = namesBreaker || ofService.some((call) => call.breakers);
+    const mayHaveOne = namesBreaker || ofService.some(isCovered);
     return { state: made[0] && !mayHaveOne ? 'none' : 'unknown', at: made[0] ? lineOf(made[0].origin) : at };
   }
   const isProbe = (call: PeerCall): boolean => {
     const from = entries.filter(({ reaches }) => reaches.has(call));
     return from.length > 0 && from.every(({ isHealthRoute }) => isHealthRoute);
   };
-  const calls = made.filter((call) => call.breakers ?? !isProbe(call));
-  const covered = calls.filter((call) => call.breakers);
+  const calls = made.filter((call) => isCovered(call) || !isProbe(call));
+  const covered = calls.filter(isCovered);
   const isBypassed = covered.some(
     (call) => !call.isCoveredInWrapper && entries.some((one) => !one.isHealthRoute && one.unguarded.has(call)),
   );
   const extent = covered.length < calls.length ? ` on ${covered.length} of ${calls.length} calls` : isBypassed ? ' on some paths' : '';
   const names = [...new Set(breakers.map(({ name, library }) => (library === undefined ? name : `${name} (${library})`)))];
   const text = `circuit breaker ${names.slice(0, 2).join(', ')}${names.length > 2 ? ' and others' : ''}${extent}`;
-  const isChecked = extent === '' && covered.every((call) => call.breakers?.some(({ library }) => library !== undefined));
+  const isChecked = extent === '' && covered.every((call) => breakersOn(call).some(({ library }) => library !== undefined));
   return { state: isChecked ? 'code' : 'unknown', at: covered[0] ? lineOf(covered[0].origin) : at, text };
 }

@@ -16,6 +16,8 @@ const own = (counts = 'true') => `class Breaker {
   onOpen(listener) { this.listener = listener; }
   async protect(work) { this.check(); try { return await work(); } catch (error) { if (${counts}) this.misses++; throw error; } }
 }\nconst gate = new Breaker();\n`;
+const factory = `class Breaker { constructor(action) { this.action = action; } fire(id) { return this.action(id); } }
+  function createBreaker(action) { return new Breaker(action); }\n`;
 const served = (body: string) => `async function serve() { ${body} }\n${route('/tides', 'serve()')}`;
 const fired = served('return tides.fire(1);');
 const ping = `axios.get('https://${PEER}/ping', { timeout: 1000 })`;
@@ -49,6 +51,16 @@ it.each([
   ['its own class', own() + served('return gate.protect(() => load(1));'), 'gate', 'asks'],
   ['its own filter', own('error.status >= 500') + served('return gate.protect(load);'), 'gate', 'open'],
   ['a helper', `${own()}const safely = (task) => gate.protect(() => task());${served('return safely(() => load(1));')}`, 'safely', 'asks'],
+  ['a local callback', own() + served('const task = () => load(1); return gate.protect(task);'), 'gate', 'asks'],
+  [
+    'a callback also run bare',
+    own() + served('const task = () => load(1); await gate.protect(task); await task();'),
+    'gate on some paths',
+    'asks',
+  ],
+  ['its own factory', `${factory}const tides = createBreaker(load);${fired}`, 'tides', 'asks'],
+  ['a property', `${factory}app.tides = createBreaker(load);${served('return app.tides.fire(1);')}`, 'tides', 'asks'],
+  ['a kept result', own() + served('const tide = gate.protect(load); return tide;'), 'gate', 'asks'],
   ['an early return', own() + served('if (gate.isOpen()) return; await load(1);'), 'gate', 'asks'],
   ['a negated test', own() + served('if (!gate.canRequest()) throw new Error(); await load(1);'), 'gate', 'asks'],
   ['a branch', own() + served('if (gate.canRequest()) await load(1);'), 'gate', 'asks'],
@@ -83,6 +95,28 @@ it("covers neither the breaker's own calls nor those after its last report", asy
     own() + served("gate.check(); await gate.report(); await load(1); await gate.report(); await fetch('https://api.berthbook.io');"),
   );
   expect(review.pageDependencies?.filter(({ breaker }) => breaker).map(({ name }) => name)).toEqual([PEER]);
+});
+
+it.each([
+  ['if (gate.isOpen()) return; note(); await load(1);', 1],
+  ['await gate.protect(() => { note(); return load(1); });', 1],
+  ['await gate.protect(async () => { await note(); return load(1); });', 2],
+  ['gate.protect(note); await gate.protect(load);', 2],
+])('covers only calls whose outcome it can learn in %s', async (body, peers) => {
+  const { review, row } = await seenIn(`${own()}async function note() { await fetch('https://api.berthbook.io'); }${served(body)}`);
+  expect(row?.breaker).toBe('circuit breaker gate');
+  expect(review.pageDependencies?.filter(({ breaker }) => breaker)).toHaveLength(peers);
+});
+
+it('lends no breaker to another service that shares the call', async () => {
+  const shared = "import { load } from '../shared/load.js';";
+  const { serviceDependencies = [] } = await reviewOf({
+    'package.json': '{ "dependencies": { "axios": "1.7.0" } }',
+    'shared/load.js': `${load}export { load };`,
+    ...server('harbour', shared + filtered + fired, { opossum: '9.0.0' }),
+    ...server('kiosk', shared + served('await load(1);')),
+  });
+  expect(serviceDependencies.map(({ service, breaker }) => `${service} ${breaker}`)).toEqual(['harbour code', 'kiosk none']);
 });
 
 it('says which service has no breaker', async () => {

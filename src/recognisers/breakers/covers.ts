@@ -6,7 +6,7 @@ import { blockContains, callsWithin, containsThrow, enclosingClassName, function
 import { functionBody, isExit, isInCatch, isNegation, nodesIn, OPERATOR, parameterIds, returnedIds } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, Span } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import { argumentsFrom, callees, calleeText, textOf, valueName } from '../../link/values/index.ts';
+import { argumentsFrom, callees, calleeText, possibleValuesOf, textOf, valueName, variableNamesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { functionsRunBy } from '../../models/calls/index.ts';
 import { libraryBreakerAt } from './breakers.ts';
@@ -14,11 +14,13 @@ import { libraryBreakerAt } from './breakers.ts';
 export interface BreakerName {
   /** As written where it is used. */
   readonly name: string;
+  /** The file that uses it. */
+  readonly path: string;
   /** Absent for one that is known only by its name, such as a hand-written one. */
   readonly library?: string | undefined;
 }
 
-export interface Cover extends BreakerName {
+export interface Cover extends Omit<BreakerName, 'path'> {
   readonly span: Span;
   /** The covered calls of this file. */
   readonly calls: readonly CallEvent[];
@@ -62,6 +64,18 @@ function nameAt(unit: FileUnit, call: CallEvent): string {
   return names.at(-2) ?? names[0] ?? 'without a name';
 }
 
+function returnsBreaker(program: Program, { unit, call }: CallRef): boolean {
+  const results = possibleValuesOf(program.evaluate({ unit, id: call.result }));
+  return results.some((one) => one.is === 'instance' && BREAKER_NAME.test(one.unit.class(one.class)?.name ?? ''));
+}
+
+/** The variable or property that keeps the result. */
+function holderOf(unit: FileUnit, { result, function: id }: CallEvent): string | undefined {
+  const targets = nodesIn(functionBody(unit, id)).flatMap((node) => (node.kind === 'write' && node.value === result ? node.target : []));
+  const property = targets.find((target) => target.kind === 'member')?.property;
+  return typeof property === 'string' ? property : variableNamesOf(unit, result)[0];
+}
+
 /** `breaker.fire(id)`, `breaker.run(() => load(id))`, or a helper that hands its task to one. */
 const wrappedAt = defineQuery(
   (program: Program, call: CallEvent, unit: FileUnit): Cover | undefined => {
@@ -78,7 +92,8 @@ const wrappedAt = defineQuery(
     const stored = callees(program, ref).flatMap((callee) => functionEntered(callee) ?? functionsRunBy(program, ref, callee));
     const isMade = call.construct || (inner?.half === 'made' && call.used === 'kept');
     const half = isMade ? 'made' : library && !action ? 'fired' : undefined;
-    return { own, ...inner, ...library, half, name: nameAt(unit, call), span: call.span, calls: [call], runs: action ? [action] : stored };
+    const name = (isMade || returnsBreaker(program, ref) ? holderOf(unit, call) : undefined) ?? nameAt(unit, call);
+    return { own, ...inner, ...library, half, name, span: call.span, calls: [call], runs: action ? [action] : stored };
   },
   { initial: undefined },
 );

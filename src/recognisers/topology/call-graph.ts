@@ -1,6 +1,6 @@
 /** Every call behind a function. `outgoingOf` keeps only the nearest, which are too few to say what fails with a peer. */
 import { functionEntered } from '../../link/callgraph/index.ts';
-import { contains, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { contains, functionAndParents, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery } from '../../link/query/index.ts';
 import type { Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow, functionsRunBy, isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
@@ -63,7 +63,11 @@ const edgesOf = defineFunctionQuery(
   (program: Program, fn: FunctionValue): readonly Edge[] => {
     const { unit, frame } = fn;
     const calls = callsRunNow(unit, fn.function).map((call) => ({ call, called: calleesByCallers(program, { unit, call, frame }) }));
-    const breakers = coversIn(program, unit).flatMap((cover) => cover.calls);
+    const covers = coversIn(program, unit);
+    // The calls of a local callback count among those of the function that passes it.
+    const actions = covers.flatMap(({ runs }) => runs).flatMap((run) => (run.unit === unit ? (unit.function(run.function) ?? []) : []));
+    const local = actions.filter(({ id }) => functionAndParents(unit, id).some(({ parent }) => parent === fn.function));
+    const breakers = [...covers.flatMap((cover) => cover.calls), ...local];
     return calls.flatMap(({ call, called }): readonly Edge[] => {
       const ref = { unit, call, frame };
       const targets = called.flatMap((callee) => functionsRun(program, ref, callee));
