@@ -1,5 +1,5 @@
 /** Which calls speak for a peer, and how far they were traced to entry points. */
-import type { DependencyModel } from '../../src/system/index.ts';
+import { isProbe, type DependencyModel } from '../../src/system/index.ts';
 import { count } from '../checks/evidence.ts';
 
 type Call = DependencyModel['calls'][number];
@@ -10,14 +10,9 @@ export const callsMade = ({ calls }: DependencyModel): readonly Call[] => calls.
 
 export const isUnreached = (call: Call, { service }: DependencyModel): boolean => !service.entries.some(({ reaches }) => reaches.has(call));
 
-function isProbe(call: Call, { service }: DependencyModel): boolean {
-  const from = service.entries.filter(({ reaches }) => reaches.has(call));
-  return call.asksForHealth ?? (from.length > 0 && from.every(({ isHealthRoute }) => isHealthRoute));
-}
-
 /** Over HTTP. The probe of a store uses the same client as its other calls. */
 export function isOnlyProbed(edge: DependencyModel): boolean {
-  return callsMade(edge).length > 0 && callsMade(edge).every((call) => call.category === 'http' && isProbe(call, edge));
+  return callsMade(edge).length > 0 && callsMade(edge).every((call) => call.category === 'http' && isProbe(call, edge.service.entries));
 }
 
 const isShared = (call: Call, edge: DependencyModel, all: readonly DependencyModel[]): boolean =>
@@ -25,7 +20,7 @@ const isShared = (call: Call, edge: DependencyModel, all: readonly DependencyMod
 
 /** Leaves out health probes, and the routes of calls that several peers share, where the peer has other calls. */
 export function ownTraffic(edge: DependencyModel, all: readonly DependencyModel[]): DependencyModel {
-  const traffic = new Set(callsMade(edge).filter((call) => !isProbe(call, edge)));
+  const traffic = new Set(callsMade(edge).filter((call) => !isProbe(call, edge.service.entries)));
   if (traffic.size === 0) return edge;
   const own = [...traffic].filter((call) => !isShared(call, edge, all));
   const waiting = own.length < traffic.size ? [...edge.failsWith].filter(({ waitsFor }) => own.some((call) => waitsFor.has(call))) : [];

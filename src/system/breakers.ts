@@ -3,6 +3,12 @@ import type { PeerCall } from '../recognisers/index.ts';
 import { lineOf } from './line.ts';
 import type { Connection, Line, ServiceModel } from './model.ts';
 
+/** It asks for a health path, or only health routes make it. */
+export function isProbe(call: PeerCall, entries: ServiceModel['entries']): boolean {
+  const from = entries.filter(({ reaches }) => reaches.has(call));
+  return call.asksForHealth ?? (from.length > 0 && from.every(({ isHealthRoute }) => isHealthRoute));
+}
+
 /** Only a library's breaker on every call is `code`: nothing checks that a hand-written one works. */
 export function breakerOf(
   { entries, files, namesBreaker, calls: ofService }: ServiceModel,
@@ -18,11 +24,7 @@ export function breakerOf(
     const mayHaveOne = namesBreaker || ofService.some(isCovered);
     return { state: made[0] && !mayHaveOne ? 'none' : 'unknown', at: made[0] ? lineOf(made[0].origin) : at };
   }
-  const isProbe = (call: PeerCall): boolean => {
-    const from = entries.filter(({ reaches }) => reaches.has(call));
-    return from.length > 0 && from.every(({ isHealthRoute }) => isHealthRoute);
-  };
-  const calls = made.filter((call) => isCovered(call) || !isProbe(call));
+  const calls = made.filter((call) => isCovered(call) || !isProbe(call, entries));
   const covered = calls.filter(isCovered);
   const isBypassed = covered.some(
     (call) => !call.isCoveredInWrapper && entries.some((one) => !one.isHealthRoute && one.unguarded.has(call)),

@@ -45,7 +45,9 @@ function chainsFrom(first: readonly Hop[], edges: ReadonlyMap<string, readonly (
       if (repeatsOnce && one.services[0] === one.services.at(-1)) cycle ??= one;
     }
   }
-  return [cycle, paths.findLast(([one]) => one?.cycle === false)?.[0]].filter((chain) => chain !== undefined);
+  const longest = paths.findLast(([one]) => one?.cycle === false)?.[0];
+  const goesOnToLoop = cycle && longest && textOf(cycle).startsWith(textOf(longest));
+  return [cycle, goesOnToLoop ? undefined : longest].filter((chain) => chain !== undefined);
 }
 
 function extended(chain: ChainModel | undefined, hop: Hop): ChainModel {

@@ -1,4 +1,4 @@
-export { breakerOf } from './breakers.ts';
+export { breakerOf, isProbe } from './breakers.ts';
 export { buildSystem } from './build-system.ts';
 export { indexCode } from './code-index.ts';
 export { findDecisionRecords } from './decision-records.ts';

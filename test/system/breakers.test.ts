@@ -31,7 +31,8 @@ async function seenIn(code: string) {
 it.each([
   ['no filter', opossum() + fired, 'tides (opossum)', 'asks'],
   ['a filter and a bare probe', filtered + fired + route('/health', ping), 'tides (opossum)', 'passes'],
-  ['a bare call', filtered + fired + route('/other', ping), 'tides (opossum) on 1 of 2 calls', 'open'],
+  ['a bare call', filtered + fired + route('/other', ping.replace('ping', 'ports')), 'tides (opossum) on 1 of 2 calls', 'open'],
+  ['a probe from another route', filtered + fired + route('/other', ping.replace('ping', 'health')), 'tides (opossum)', 'passes'],
   ['a bypass', filtered + fired + route('/other', 'load(2)'), 'tides (opossum) on some paths', 'open'],
   [
     'a factory',
@@ -82,6 +83,7 @@ it.each([
 it.each([
   ['a fallback', own() + served('if (gate.isOpen()) return load(1);'), 'partial'],
   ['a test that only logs', own() + served("if (gate.isOpen()) console.log('open'); await load(1);"), 'partial'],
+  ['a disabled breaker', opossum('enabled: false') + fired, 'fail'],
   ['a listener', own() + served('gate.onOpen(() => load(1));'), 'partial'],
   ['a lost breaker', cockatiel('handleAll') + served('return globalThis.regions.pop().guard.execute(() => load(1));'), 'partial'],
   ['another wrapper', `const tieBreaker = (work) => work();${served('return tieBreaker(() => load(1));')}`, 'fail'],

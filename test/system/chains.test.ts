@@ -182,3 +182,12 @@ it.each(['md', 'html', 'summary'])('prints the safeguards of each hop as %s', as
   const { stdout } = await runCli(['review', '--format', format], { cwd: scratch({ '.git/': '', ...behind, ...web }), analyse });
   expect(stdout).toMatch(/web → stock → pricing[^]*stock → pricing, in[^]*20 s[^]*no\s+breaker\s+seen/);
 });
+
+it('lists no part of a loop as a chain that ends', async () => {
+  const ring = {
+    ...server('web', asks('http://stock/next')),
+    ...server('stock', asks('http://till/next')),
+    ...server('till', asks('http://web/next')),
+  };
+  expect((await reviewOf(ring)).chains?.map(({ cycle }) => cycle)).toEqual([true]);
+});

@@ -80,3 +80,32 @@ it.each([
   const web = server('web', `import { createProxyMiddleware } from 'http-proxy-middleware';\n${code}`);
   expect(edges(await reviewOf({ ...web, ...server('users'), ...server('stock') }))).toEqual(['web -> stock?', 'web -> users?']);
 });
+
+it.each([
+  ["'grpc.service_config': JSON.stringify(policy)", 'stub.count({})', 0],
+  ['interceptors: [limit]', 'stub.count({})', 0],
+  ["'grpc.keepalive_time_ms': 9000", 'stub.count({})', 1],
+  ['', 'stub.count({}, { deadline: Date.now() + 900 })', 0],
+  ['', 'stub.count({}, metadata)', 1],
+  ['', 'stub.count({}).pipe(guard())', 0],
+  ['', 'stub.count({}).pipe(takeUntil(timer(900)))', 0],
+  ['', 'race(stub.count({}), timer(900))', 0],
+  ['', 'stub.count({}).pipe(map(String))', 1],
+])('judges a stub with channel options { %s } in %s', async (channel, reply, count) => {
+  const code = `import { ClientGrpcProxy } from '@nestjs/microservices';
+    import { firstValueFrom, map, pipe, race, takeUntil, timeout, timer } from 'rxjs';
+    const guard = () => pipe(timeout(900));
+    const stub = new ClientGrpcProxy({ url: process.env.STOCK_URL, channelOptions: { ${channel} } }).getService('Stock');
+    app.get('/left', () => firstValueFrom(${reply}));`;
+  expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
+});
+
+it.each([
+  ['on: { proxyReq: (sent) => sent.setTimeout(900, () => sent.destroy()) }', 0],
+  ["on: { proxyReq: (sent) => sent.setHeader('via', 'web') }", 1],
+  ["agent: new (require('agentkeepalive'))({ timeout: 900 })", 0],
+  ["agent: new (require('node:http').Agent)({ keepAlive: true })", 1],
+])('judges a proxy with %s', async (option, count) => {
+  const code = `app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, ${option} }));`;
+  expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
+});

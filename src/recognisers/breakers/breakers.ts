@@ -59,6 +59,8 @@ export function libraryBreakerAt(program: Program, ref: CallRef): { library: str
     (one) => one.operation.breaker !== undefined,
   );
   if (breaker === undefined) return undefined;
+  const enabled = optionAt(program, creationOptions(program, breaker.creation), 'enabled');
+  if (enabled.is === 'constant' && enabled.value === false) return undefined;
   const option = callee.library.breakers[breaker.operation.breaker ?? '']?.ignores;
   const filter = option === undefined ? undefined : optionAt(program, creationOptions(program, breaker.creation), option);
   const countsEveryError = filter ? possibleValuesOf(filter).every(({ is }) => is !== 'function') : handlesEveryError(program, breaker);

@@ -1,11 +1,11 @@
 /** Recognises how the observable of an RPC is consumed. Only that tells a single reply from a stream, or from a call that is never sent. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { callsBehind, search } from '../../../link/dataflow/index.ts';
-import { argumentIds, methodCalls, usesOfValue, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { argumentIds, literalProperties, methodCalls, usesOfValue, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
-import { filesMentioning, projectCallees, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argument, filesMentioning, projectCallees, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { entriesIn } from '../../../models/entries/index.ts';
-import { importedFrom } from '../../../models/summaries/index.ts';
+import { importedFrom, lookUpOption } from '../../../models/summaries/index.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { isExportedOrStored } from './unused-clients.ts';
 
@@ -16,6 +16,7 @@ interface Step {
 
 const WAITS: readonly string[] = ['firstValueFrom', 'lastValueFrom', 'toPromise'];
 const COLLECTS: readonly string[] = ['toArray', 'reduce', 'scan'];
+const MAY_END_WAIT: readonly string[] = ['timeout', 'timeoutWith', 'takeUntil', 'race', 'raceWith'];
 /** NestJS answers these with the last value. The result of `Sse` or `GrpcMethod` may be a stream. */
 const ANSWERS_ONCE: readonly string[] = ['Get', 'Post', 'Put', 'Patch', 'Delete', 'All', 'Query', 'Mutation', 'ResolveField'];
 
@@ -32,8 +33,11 @@ export function isNeverSubscribed({ unit, call }: CallRef): boolean {
 export const awaitsOneReply = defineQuery(
   (program: Program, { unit: home, call: sent }: CallRef): boolean => {
     const { calls: sources } = callsBehind(home, argumentIds(sent), { edges: ['receiver'] });
-    if (sources.some((call) => isOfRxjs({ unit: home, call })) || hasTimeoutInterceptor(program, program.binder.packageOf(home.path)))
+    if (sources.some((call) => isOfRxjs({ unit: home, call })) || mayLimitAllCalls(program, program.binder.packageOf(home.path)))
       return false;
+    // Without metadata, the options come second.
+    const second = argument(program, { unit: home, call: sent }, 1);
+    if (second && lookUpOption(program, second, 'deadline').written.length > 0) return false;
     return search(stepsFrom(home, sent.result), {
       key: ({ use }) => use,
       next: (step) => nextSteps(program, step),
@@ -56,17 +60,33 @@ function nextSteps(program: Program, { unit, use }: Step): readonly Step[] {
       : [];
   }
   const ref = { unit, call: use.call };
-  const operators = argumentIds(use.call).map((id) => unit.callName(unit.callOf(id)));
-  if (operators.some((name) => name === 'timeout' || COLLECTS.includes(name))) return [];
-  if (unit.callName(use.call) === 'pipe' || isOfRxjs(ref)) return after(ref);
+  if (unit.callName(use.call) === 'pipe') return argumentIds(use.call).every((id) => keepsWaiting(unit, id)) ? after(ref) : [];
+  if (isOfRxjs(ref)) return keepsWaiting(unit, use.call.result) ? after(ref) : [];
   return use.as === 'argument'
     ? projectCallees(program, ref).flatMap((fn) => stepsFrom(fn.unit, fn.unit.function(fn.function)?.parameters[use.index]?.value))
     : [];
 }
 
-/** `next.handle().pipe(timeout(ms))`. Which routes it covers is not traced. */
-const hasTimeoutInterceptor = defineQuery((program: Program, home: string): boolean =>
-  unitsOf(program, filesMentioning(program, 'intercept'))
+/** An operator that is not from RxJS may hold a timeout. */
+function keepsWaiting(unit: FileUnit, operator: ValueId): boolean {
+  const call = unit.callOf(operator);
+  return call !== undefined && isOfRxjs({ unit, call }) && ![...MAY_END_WAIT, ...COLLECTS, 'pipe'].includes(unit.callName(call));
+}
+
+/** A channel's service config or interceptors may set a deadline. */
+function configuresChannel(unit: FileUnit): boolean {
+  const keys = unit.facts.values.flatMap((_, id) => literalProperties(unit, id).map(({ key }) => key));
+  return keys.includes('grpc.service_config') || (keys.includes('channelOptions') && keys.includes('interceptors'));
+}
+
+/** On the channel, or by `next.handle().pipe(timeout(ms))`. Which calls that covers is not traced. */
+const mayLimitAllCalls = defineQuery((program: Program, home: string): boolean =>
+  unitsOf(
+    program,
+    ['intercept', 'service_config'].flatMap((word) => filesMentioning(program, word)),
+  )
     .filter(({ path }) => program.binder.packageOf(path) === home)
-    .some((unit) => methodCalls(unit, 'handle').some(({ call }) => boundAround(program, unit, call) !== undefined)),
+    .some(
+      (unit) => configuresChannel(unit) || methodCalls(unit, 'handle').some(({ call }) => boundAround(program, unit, call) !== undefined),
+    ),
 );
