@@ -6,10 +6,10 @@ import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 /** A misspelt option keeps its duration, so its edit is not fitted to a limit. */
-const request = (name) =>
+const request = (name: string) =>
   `export async function ${name}() {\n  return (await fetch('https://${name}.acme.dev', { timeout: 30000 })).json();\n}\n`;
 
-const lockedJob = (seconds) => `import Redis from 'ioredis';
+const lockedJob = (seconds: number) => `import Redis from 'ioredis';
 import { catalog } from './catalog';
 const redis = new Redis({ commandTimeout: 500 });
 async function withLock(key, seconds, work) {
@@ -34,9 +34,15 @@ export async function catalog() {
 const timedCatalog =
   "import pTimeout from 'p-timeout';\nimport { catalog } from './catalog';\nexport const list = () => pTimeout(catalog(), { milliseconds: 10000 });\n";
 
-async function fix(files, ...flags) {
+async function fix(files: Record<string, string>, ...flags: string[]) {
   const dependencies = { ioredis: '5.4.1', 'p-timeout': '6.1.4' };
-  const sources = { 'a.ts': request('a'), 'catalog.ts': request('catalog'), 'y.ts': request('y'), 'z.ts': request('z'), ...files };
+  const sources: Record<string, string> = {
+    'a.ts': request('a'),
+    'catalog.ts': request('catalog'),
+    'y.ts': request('y'),
+    'z.ts': request('z'),
+    ...files,
+  };
   const cwd = scratch({ 'package.json': JSON.stringify({ dependencies }), ...sources });
   await runCli(['baseline'], { cwd, analyse });
   const { stdout } = await runCli(['fix', ...flags], { cwd, analyse });
@@ -61,7 +67,7 @@ describe('an edit that would add a blocking finding', () => {
   });
 
   it('is left out wherever it stands among the others', async () => {
-    const locking = (name) => lockedJob(20).replaceAll('catalog', name);
+    const locking = (name: string) => lockedJob(20).replaceAll('catalog', name);
     const { edited, check } = await fix({ 'first.ts': locking('a'), 'last.ts': locking('z') }, '--unsafe');
     expect([edited, check.code]).toEqual([['catalog.ts', 'y.ts'], 0]);
   });
