@@ -4,11 +4,10 @@ import { messageTextsOf } from '../../../src/recognisers/retries/conditions/log-
 import { keywordsIn } from '../../../src/models/summaries/keywords.ts';
 import { settlesAwaitedPromise } from '../../../src/models/calls/index.ts';
 import { memberRef } from '../../../src/models/side-effects/requests/payload.ts';
-import { isBreakerCall } from '../../../src/recognisers/topology/call-graph.ts';
+import { coversIn } from '../../../src/recognisers/breakers/index.ts';
 import { sitesOf } from '../../../src/recognisers/index.ts';
 import { isSameSyntax } from '../../../src/link/ir/same.ts';
 import type { CallRef, Ref } from '../../../src/link/values/abstract.ts';
-import { calleeOf } from '../../../src/link/values/callee.ts';
 import { fieldsOf } from '../../../src/link/values/fields.ts';
 import type { Program } from '../../../src/link/values/program.ts';
 import { programOf } from '../../support/program.ts';
@@ -62,8 +61,9 @@ describe('deep nesting does not hide', () => {
 
   it('a circuit breaker among policies', () => {
     const { program, ...ref } = executed(`import { wrap, circuitBreaker, handleAll } from 'cockatiel';
-      ${nested('wrap(', 'circuitBreaker(handleAll, {})', ')')}.execute(work);`);
-    expect(isBreakerCall(program, calleeOf(program, ref))).toBe(true);
+      const policy = ${nested('wrap(', 'circuitBreaker(handleAll, {})', ')')};
+      policy.execute(work);`);
+    expect(coversIn(program, ref.unit).map(({ name }) => name)).toContain('policy');
   });
 
   it('the test of a poll behind many delegates', () => {
