@@ -5,6 +5,7 @@ export interface HotspotSite extends InternalSite {
   readonly kind: HotspotKind;
   readonly variant?: Exclude<
     InternalSite['variant'],
+    | 'breaker-filter'
     | 'long-default'
     | 'repeat-key'
     | 'until-expiry'
