@@ -47,6 +47,18 @@ describe('progress', () => {
     expect(withoutProgress(written)).toBe('');
   });
 
+  it('names the phases of a slow check that have no count of their own', async () => {
+    let time = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (time += 15_000));
+    onTestFinished(() => {
+      clock.mockRestore();
+    });
+    const cwd = scratch({ '.git/': '', 'package.json': '{}', 'load.js': "await fetch('https://billing.acme.dev/due');\n" });
+    const { stderr } = await runCli(['check', '--no-cache'], { cwd, analyse });
+    expect(stderr).toMatch(/classifying files[^]+judging\.{3}[^]+judging\.{3}[^]+ranking findings/);
+    expect(withoutProgress(stderr)).toBe('');
+  });
+
   it.each([
     ['html', 'preparing code excerpts'],
     ['json', 'browser code: judging'],
