@@ -4,6 +4,7 @@ import { lines } from './shared-functions.ts';
 
 const POOL = "import pg from 'pg';\nconst pool = new pg.Pool();";
 const RETRIED_ROUTES = 20;
+const INSERTS = 25;
 
 function service(body: string): Record<string, string> {
   return { 'server.js': `import express from 'express';\nconst app = express();\n${body}\napp.listen(3000);\n` };
@@ -110,9 +111,32 @@ setInterval(async () => {
 app.post('/jobs/:id', async (req, res) => res.json(await run(req.params.id)));`);
 }
 
+/** A webhook inserts wide rows into one table, to which each migration adds a unique key. */
+function keyedInserts(migrations: number): Record<string, string> {
+  const row = lines(20, (index) => `    field_${index}: order.value${index},`);
+  const files = service(`import knex from 'knex';
+import Stripe from 'stripe';
+const db = knex({ client: 'pg', connection: process.env.DATABASE_URL });
+const stripe = new Stripe(process.env.STRIPE_KEY);
+app.post('/webhooks/stripe', async (req, res) => {
+  const order = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], process.env.SECRET).data.object;
+${lines(INSERTS, () => `  await db('parcels').insert({\n${row}\n  });`)}
+  res.end();
+});`);
+  for (let index = 0; index < migrations; index++) {
+    files[`migrations/${1000 + index}_change.js`] = `exports.up = async (knex) => {
+  await knex.schema.alterTable('parcels', (table) => {
+    table.string('label_${index}', 80).notNullable().defaultTo('none').unique();
+  });
+};\n`;
+  }
+  return files;
+}
+
 export const REPEATED_SEARCH_SHAPES: readonly Shape[] = [
   { id: 'recursive-client', size: 2, factor: 4, limit: 2, rule: 'require-jitter', files: (size) => recursiveClients(1, size) },
   { id: 'retried-mapper', size: 48, factor: 4, limit: 2.3, rule: 'require-jitter', findings: RETRIED_ROUTES, files: retriedMapper },
   { id: 'upsert-callers', size: 4, factor: 4, limit: 2, rule: 'no-lost-update', findings: 1, files: upsertCallers },
   { id: 'claim-endings', size: 50, factor: 4, limit: 2, rule: 'require-fencing', findings: 1, files: claimEndings },
+  { id: 'keyed-inserts', size: 1, factor: 300, limit: 2, rule: 'require-idempotency-key', findings: INSERTS, files: keyedInserts },
 ];

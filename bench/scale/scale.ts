@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { writeFiles } from '../rewrites/write-files.ts';
 import { check, review } from '../speed/contestants.ts';
 import { measure, type Measurement } from '../speed/measure.ts';
 import { CONFIRM_DRAFTS, measureConfirmation } from './confirm-drafts.ts';
@@ -98,14 +99,14 @@ async function measureShape(shape: Shape, size: number, command: string, format:
 }
 
 function writeService(directory: string, files: Record<string, string>): void {
-  for (const folder of ['.git', 'src']) mkdirSync(path.join(directory, folder), { recursive: true });
+  mkdirSync(path.join(directory, '.git'), { recursive: true });
   const manifest = {
     name: 'service',
     private: true,
     dependencies: { axios: '1.7.0', bullmq: '5.12.0', express: '4.19.0', knex: '3.1.0', 'p-retry': '6.2.0', pg: '8.13.0' },
   };
   writeFileSync(path.join(directory, 'package.json'), JSON.stringify(manifest));
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(directory, 'src', name), text);
+  writeFiles(path.join(directory, 'src'), Object.entries(files));
 }
 
 function isComplete(report: string, format: string, size: number): boolean {
