@@ -1,4 +1,4 @@
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { digestInputs, isInput } from '../../scripts/build-inputs.mjs';
@@ -34,10 +34,25 @@ describe("the digest of the build's inputs", () => {
   });
 });
 
+/** The lines of each declaration file that is written for `index.ts`. */
+function declarationsOf(files: Readonly<Record<string, string>>): Record<string, readonly string[]> {
+  const compilerOptions = {
+    module: 'nodenext',
+    lib: ['es5'],
+    types: [],
+    strict: true,
+    declaration: true,
+    emitDeclarationOnly: true,
+    stripInternal: true,
+  };
+  const root = scratch({ 'tsconfig.json': JSON.stringify({ compilerOptions, files: ['index.ts'] }), ...files });
+  const types = path.join(root, 'types');
+  writeDeclarations(path.join(root, 'tsconfig.json'), [path.join(root, 'index.ts')], types, () => false);
+  return Object.fromEntries(readdirSync(types).map((name) => [name, readFileSync(path.join(types, name), 'utf8').trim().split('\n')]));
+}
+
 it('the declarations keep the types that are inferred from imports', () => {
-  const compilerOptions = { module: 'nodenext', lib: ['es5'], types: [], strict: true, declaration: true, emitDeclarationOnly: true };
-  const root = scratch({
-    'tsconfig.json': JSON.stringify({ compilerOptions, files: ['index.ts'] }),
+  const declarations = declarationsOf({
     'index.ts': `
       import first from './first.js';
       import * as second from './second.js';
@@ -55,11 +70,46 @@ it('the declarations keep the types that are inferred from imports', () => {
     'flag.ts': 'export const flag: boolean | null = JSON.parse("");',
     'fourth.ts': "export const fourth = '';",
   });
-  writeDeclarations(path.join(root, 'tsconfig.json'), [path.join(root, 'index.ts')], path.join(root, 'types'), () => false);
-  expect(readFileSync(path.join(root, 'types/index.d.ts'), 'utf8').trim().split('\n')).toEqual([
+  expect(Object.keys(declarations)).toEqual(['index.d.ts']);
+  expect(declarations['index.d.ts']).toEqual([
     'export declare const direct: string[];',
     'export declare const indirect: number;',
     'export declare function withDefault(flag?: boolean | null): void;',
     'export declare function annotated(): string;',
+    'export {};',
   ]);
+});
+
+it('the declarations take from a barrel only what a public type names', () => {
+  const declarations = declarationsOf({
+    'index.ts': `
+      export type { Order } from './barrel.js';
+      /** @internal */
+      export type { Engine } from './barrel.js';`,
+    'barrel.ts': "export * from './engine.js'; export * from './order.js'; export type { Key as Id, Spare } from './key.js';",
+    'order.ts': `
+      import type { Engine, Id } from './barrel.js';
+      type Lines = Id[];
+      /** What was bought. */
+      export type Order = Lines;
+      export type Worker = Engine;`,
+    'key.ts': 'export type Key = string; export type Spare = number;',
+    'engine.ts': 'export type Engine = object;',
+  });
+  expect(declarations).toEqual({
+    'index.d.ts': ["export type { Order } from './barrel.js';", 'export {};'],
+    'barrel.d.ts': ["export * from './order.js';", "export type { Key as Id } from './key.js';", 'export {};'],
+    'order.d.ts': [
+      "import type { Id } from './barrel.js';",
+      'type Lines = Id[];',
+      '/** What was bought. */',
+      'export type Order = Lines;',
+      'export {};',
+    ],
+    'key.d.ts': ['export type Key = string;', 'export {};'],
+  });
+});
+
+it('the declarations may not name a package that users lack', () => {
+  expect(() => declarationsOf({ 'index.ts': "export type { Rule } from 'eslint';" })).toThrow("names the types of 'eslint'");
 });
