@@ -95,6 +95,7 @@ async function runVersion(
     await install(id, proof, version);
     return await spawnProof(id, version, proof, patienceMs);
   } catch (error) {
-    return { messages: [], failure: String(error) };
+    // Results are committed, and npm's further lines name paths of this machine.
+    return { messages: [], failure: String(error).split('\n')[0] ?? '' };
   }
 }

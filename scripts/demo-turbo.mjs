@@ -3,10 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { installProgram } from './programs.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
 const cli = path.join(root, 'dist/cli.js');
-const turbo = path.join(root, 'node_modules/turbo/bin/turbo');
+const turbo = path.join(await installProgram('turbo'), 'bin/turbo');
 const copy = path.join(mkdtempSync(path.join(tmpdir(), 'fallacies-turbo-')), 'demo');
 const env = {
   ...process.env,

@@ -15,7 +15,7 @@ it('tells the safe form of npx from the others', () => {
 });
 
 it('no page or source runs the package in a way that could download another of its name', () => {
-  const inFolders = ['docs', 'rules', 'src', 'checklist', 'scripts', 'schema', 'fixtures/demo', '.changeset'].flatMap((folder) =>
+  const inFolders = ['docs', 'rules', 'src', 'checklist', 'scripts', 'schema', 'fixtures/demo'].flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) => path.join(folder, name)),
   );
   const files = [...readdirSync(root), ...inFolders].filter((file) => /\.(?:md|ts|m?js|json|ya?ml)$/.test(file));

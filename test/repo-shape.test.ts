@@ -3,6 +3,7 @@ import path from 'node:path';
 import { satisfies } from 'semver';
 import { describe, expect, it } from 'vitest';
 import { rules } from '../rules/registry.ts';
+import { programSets } from '../scripts/programs.mjs';
 
 const root = path.resolve(import.meta.dirname, '..');
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
@@ -103,7 +104,8 @@ describe('a file', () => {
 
 describe('a dependency', () => {
   const manifest = JSON.parse(read('package.json')) as Record<'dependencies' | 'devDependencies' | 'peerDependencies', Record<string, string>>;
-  const used = [...new Set([manifest.dependencies, manifest.devDependencies, manifest.peerDependencies].flatMap(Object.keys))].sort();
+  const used = [...new Set([manifest.dependencies, manifest.devDependencies, manifest.peerDependencies].flatMap(Object.keys)), ...programSets().flatMap(({ names }) => names)].sort();
+  const lockFiles = ['package-lock.json', ...programSets().map(({ folder }) => path.relative(root, path.join(folder, 'package-lock.json')))];
   const table = read('CONTRIBUTING.md').split('\n## Dependencies')[1] ?? '';
   const explained = [...table.matchAll(/^\| `([^`]+)` \| (.*) \|$/gm)];
 
@@ -112,13 +114,13 @@ describe('a dependency', () => {
     expect(explained.filter(([, , reason]) => (reason ?? '').trim() === '')).toEqual([]);
   });
 
-  it('runs on the oldest supported Node', () => {
-    const lock = JSON.parse(read('package-lock.json')) as { packages: Record<string, { engines?: { node?: string }; optional?: boolean }> };
+  it.each(lockFiles)('of %s runs on the oldest supported Node', (file) => {
+    const lock = JSON.parse(read(file)) as { packages: Record<string, { engines?: { node?: string }; optional?: boolean }> };
     const newer = Object.entries(lock.packages).filter(([, { engines, optional }]) => optional !== true && !satisfies('20.19.0', engines?.node ?? '*'));
     expect(newer.map(([name]) => name)).toEqual([]);
   });
 
-  it('comes from no particular host', () => {
-    expect(read('package-lock.json')).not.toMatch(/"resolved"|registry\./);
+  it.each(lockFiles)('of %s comes from no particular host', (file) => {
+    expect(read(file)).not.toMatch(/"resolved"|registry\./);
   });
 });

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMessageConnection, type MessageConnection } from 'vscode-jsonrpc/node.js';
+import { installProgram } from '../../scripts/programs.mjs';
 
 interface Position {
   readonly line: number;
@@ -33,8 +34,6 @@ export interface LanguageServer {
   readonly stop: () => void;
 }
 
-export const MODULES = path.resolve(import.meta.dirname, '../../node_modules');
-const SERVER = path.join(MODULES, 'vscode-langservers-extracted/bin/vscode-eslint-language-server');
 const PROBE = new URL('usage-probe.mjs', import.meta.url).href;
 const SETTINGS = {
   validate: 'on',
@@ -46,9 +45,14 @@ const SETTINGS = {
   codeAction: { disableRuleComment: { enable: false }, showDocumentation: { enable: false } },
 };
 
+/** Returns the server's script. */
+export async function installLanguageServer(): Promise<string> {
+  return path.join(await installProgram('vscode-langservers-extracted'), 'bin/vscode-eslint-language-server');
+}
+
 /** `settings` are those of the editor's ESLint extension. */
 export async function startLanguageServer(root: string, settings: object = {}, env = process.env): Promise<LanguageServer> {
-  const args = ['--expose-gc', '--import', PROBE, SERVER, '--stdio'];
+  const args = ['--expose-gc', '--import', PROBE, await installLanguageServer(), '--stdio'];
   const server = spawn(process.execPath, args, { cwd: root, env, stdio: ['pipe', 'pipe', 'inherit', 'ipc'] });
   if (server.stdout === null || server.stdin === null) throw new Error('the language server did not start');
   const connection = createMessageConnection(server.stdout, server.stdin);

@@ -4,9 +4,10 @@ import path from 'node:path';
 import type * as Library from '../../src/index.ts';
 import { eslintConfig } from '../speed/eslint-config.ts';
 import type { EditPlan } from './edit-files.ts';
-import { MODULES, startLanguageServer, type LanguageServer } from './language-server.ts';
+import { startLanguageServer, type LanguageServer } from './language-server.ts';
 
 const FILES = 20;
+const MODULES = path.resolve(import.meta.dirname, '../../node_modules');
 export const LIBRARY = new URL('../../dist/index.js', import.meta.url).href;
 
 /** Classifies the files once. The lists are sorted. */

@@ -7,7 +7,6 @@ import { fetching, SUPPRESSED } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { ACTING } from '../support/hostile.ts';
 import { runCli } from '../support/run-cli.ts';
-import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
 /** A service that is its own root, below the git root, with one open finding and one suppressed. */
@@ -70,9 +69,7 @@ it.each(['github', 'gitlab'])('--format %s prints no control character of the ch
 describe('the SARIF flags', () => {
   async function sarif(...flags: readonly string[]): Promise<Run | undefined> {
     const { stdout } = await runCli(['check', '--format', 'sarif', ...flags], { cwd: service(), analysis: fullAnalysis });
-    const log = JSON.parse(stdout) as Log;
-    expect(violations('sarif', log)).toEqual([]);
-    return log.runs[0];
+    return (JSON.parse(stdout) as Log).runs[0];
   }
 
   it('leave out suppressed findings', async () => {

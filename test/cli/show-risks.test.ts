@@ -9,6 +9,7 @@ import { commitAll, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { recordCursorRisk, risksFile, STORE, SYNC, syncService } from '../support/recorded-risks.ts';
 import { runCli } from '../support/run-cli.ts';
+import { sarifViolations } from '../support/sarif-schema.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -73,7 +74,7 @@ describe('formats', () => {
       },
     });
     const log = JSON.parse(await printed(root, 'sarif', '--sarif-git-root')) as Log;
-    expect(violations('sarif', log)).toEqual([]);
+    expect(sarifViolations(log)).toEqual([]);
     const [run] = log.runs;
     expect(run?.results).toMatchObject([
       {
@@ -340,7 +341,7 @@ describe('an incomplete report', () => {
 
   function isSuccessful(sarif: string): boolean | undefined {
     const log = JSON.parse(sarif) as Log;
-    expect(violations('sarif', log)).toEqual([]);
+    expect(sarifViolations(log)).toEqual([]);
     return log.runs[0]?.invocations?.[0]?.executionSuccessful;
   }
 

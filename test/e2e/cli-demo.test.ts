@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Log } from 'sarif';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { demo, runDist } from '../support/dist-cli.ts';
-import { checkJson, fallacies } from '../support/real-cli.ts';
+import { checkJson } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 
 const reviewed = runDist(['review', '.', '--date', '2026-03-01', '--format', 'json']);
@@ -121,10 +120,9 @@ describe('the review of the bundled repository', () => {
     ]);
   });
 
-  it('is valid by its schema, as are the findings and the SARIF', async () => {
+  it('is valid by its schema, as are the findings', async () => {
     expect(violations('review', review)).toEqual([]);
     expect(violations('findings', await checkJson(demo, '--show', 'unknown'))).toEqual([]);
-    expect(violations('sarif', JSON.parse((await fallacies(demo, 'check', '--format', 'sarif')).stdout) as Log)).toEqual([]);
   });
 
   it('is the same twice, and from another directory', () => {

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ESLint } from 'eslint';
 import { afterEach, describe, expect, it } from 'vitest';
+import { ESLINT_FOLDERS } from '../support/eslint-versions.ts';
 import { layOut } from '../support/lay-out.ts';
 
 const project = path.resolve(import.meta.dirname, '../..');
@@ -33,12 +34,12 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-describe.each(['eslint8', 'eslint9', 'eslint'])('the command of %s', (linter) => {
+describe.each(['eslint8', 'eslint9', 'eslint'] as const)('the command of %s', (linter) => {
   function lint(files: Readonly<Record<string, string>>, args: readonly string[], { input = '' } = {}) {
     root = layOut({ ...service, 'eslint.config.js': configWith(), ...files });
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
-      [path.join(project, 'node_modules', linter, 'bin/eslint.js'), '--format', 'json', ...args],
+      [path.join(ESLINT_FOLDERS[linter], 'bin/eslint.js'), '--format', 'json', ...args],
       { cwd: root, input, encoding: 'utf8' },
     );
     const results = stdout === '' ? [] : (JSON.parse(stdout) as ESLint.LintResult[]);

@@ -1,23 +1,22 @@
 import { renameSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
 import { ESLint } from 'eslint';
-import { ESLint as ESLint9 } from 'eslint9';
 import { describe, expect, it, vi } from 'vitest';
 import type Plugin from '../../src/eslint/index.ts';
+import { loadEslint9, requireEslint } from '../support/eslint-versions.ts';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { recordCursorRisk, risksFile, STORE, SYNC, syncService } from '../support/recorded-risks.ts';
 
 const { default: plugin } = (await import(path.resolve(import.meta.dirname, '../../dist/eslint.js'))) as { default: typeof Plugin };
-const { FlatESLint } = createRequire(import.meta.url)('eslint8/use-at-your-own-risk') as { FlatESLint: typeof ESLint };
+const { FlatESLint } = requireEslint('eslint8', '/use-at-your-own-risk') as { FlatESLint: typeof ESLint };
 
 const ANSWERS = 'design-review.yml';
 const CURSOR = 'R1: Cursor skips rows. Ties are lost. (critical risk cursor-skips-rows)';
 
 describe.each([
   ['8', FlatESLint],
-  ['9', ESLint9 as typeof ESLint],
+  ['9', loadEslint9().ESLint],
   ['10', ESLint],
 ])('ESLint %s', (_, Class) => {
   /** `line:column message` of each report. */

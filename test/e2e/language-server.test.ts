@@ -3,9 +3,10 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { startLanguageServer, type Range } from '../../bench/editor/language-server.ts';
+import { installLanguageServer, startLanguageServer, type Range } from '../../bench/editor/language-server.ts';
 import { CHECKOUT, checkoutService, PAYMENTS } from '../support/checkout-service.ts';
 import { runDist } from '../support/dist-cli.ts';
+import { ESLINT_FOLDERS } from '../support/eslint-versions.ts';
 import { scratch } from '../support/scratch.ts';
 
 interface TextEdit {
@@ -15,6 +16,9 @@ interface TextEdit {
 interface CodeAction {
   readonly command: { readonly command: string };
 }
+
+// Here, the download does not count towards a test's timeout.
+await installLanguageServer();
 
 const project = path.resolve(import.meta.dirname, '../..');
 const url = (...parts: string[]): string => pathToFileURL(path.join(...parts)).href;
@@ -58,11 +62,11 @@ function applyEdit(text: string, { range, newText }: TextEdit): string {
   return text.slice(0, offsetOf(range.start)) + newText + text.slice(offsetOf(range.end));
 }
 
-describe.each(['eslint9', 'eslint'])('the ESLint language server with %s', (linter) => {
+describe.each(['eslint9', 'eslint'] as const)('the ESLint language server with %s', (linter) => {
   function install(files: Readonly<Record<string, string>>): string {
     const root = scratch(files);
     mkdirSync(path.join(root, 'node_modules'));
-    symlinkSync(path.join(project, 'node_modules', linter), path.join(root, 'node_modules/eslint'), 'junction');
+    symlinkSync(ESLINT_FOLDERS[linter], path.join(root, 'node_modules/eslint'), 'junction');
     return root;
   }
 

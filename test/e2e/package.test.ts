@@ -3,6 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symli
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ESLINT_FOLDERS } from '../support/eslint-versions.ts';
 import { commitAll } from '../support/git-repository.ts';
 import { npm } from '../support/installed-cli.ts';
 import { layOut } from '../support/lay-out.ts';
@@ -29,7 +30,7 @@ let user = '';
 const node = (...args: string[]) => spawnSync(process.execPath, args, { cwd: user, encoding: 'utf8' });
 const evaluate = (code: string) => node('--input-type=module', '--eval', code).stdout.trim();
 const fallacies = (...args: string[]) => spawnSync(path.join(user, 'node_modules/.bin/fallacies'), args, { cwd: user, encoding: 'utf8' });
-const eslint = (name = 'eslint') => node(path.join(root, 'node_modules', name, 'bin/eslint.js'), '.');
+const eslint = (name: keyof typeof ESLINT_FOLDERS = 'eslint') => node(path.join(ESLINT_FOLDERS[name], 'bin/eslint.js'), '.');
 
 /** Saves the page's code block that begins with this file name. */
 function saveExample(name: string, page = 'README.md', folder = user) {
@@ -228,7 +229,8 @@ describe('the package, installed alone from a git URL', () => {
           )
           .join('')}`,
     });
-    for (const name of ['eslint', 'eslint9', 'typescript-eslint', 'fallacies']) {
+    symlinkSync(ESLINT_FOLDERS.eslint9, path.join(cwd, 'node_modules/eslint9'));
+    for (const name of ['eslint', 'typescript-eslint', 'fallacies']) {
       symlinkSync(path.join(name === 'fallacies' ? user : root, 'node_modules', name), path.join(cwd, 'node_modules', name));
     }
     const flags = ['--noEmit', '--strict', '--exactOptionalPropertyTypes', '--skipLibCheck', '--module', 'nodenext', '--lib', 'es2023'];

@@ -2,19 +2,21 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { installProgram } from '../../scripts/programs.mjs';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { scratch } from '../support/scratch.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
+const turbo = path.join(await installProgram('turbo'), 'bin/turbo');
 const OFFLINE = { TURBO_TELEMETRY_DISABLED: '1', TURBO_NO_UPDATE_NOTIFIER: '1', TURBO_DAEMON: 'false' };
 
 function node(cwd: string, script: string, ...args: readonly string[]): string {
   const env = { ...process.env, ...OFFLINE, TMPDIR: scratch() };
-  return execFileSync(process.execPath, [path.join(root, script), ...args], { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+  return execFileSync(process.execPath, [script, ...args], { cwd, env, encoding: 'utf8', stdio: 'pipe' });
 }
 
 function cachedServices(demo: string): readonly string[] {
-  const plan = node(demo, 'node_modules/turbo/bin/turbo', 'run', 'review', '--cache=local:rw', '--dry=json');
+  const plan = node(demo, turbo, 'run', 'review', '--cache=local:rw', '--dry=json');
   const { tasks } = JSON.parse(plan) as { tasks: { package: string; cache: { status: string } }[] };
   return tasks
     .filter(({ cache }) => cache.status === 'HIT')

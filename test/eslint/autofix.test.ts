@@ -5,6 +5,7 @@ import typescriptParser from '@typescript-eslint/parser';
 import type { ESLint, Linter, Rule } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';
+import { requireEslint } from '../support/eslint-versions.ts';
 import { scratch } from '../support/scratch.ts';
 
 const require = createRequire(import.meta.url);
@@ -26,12 +27,12 @@ function fixable(rules: Iterable<[string, Rule.RuleModule]>, prefix = ''): Linte
   return Object.fromEntries([...rules].filter(([, rule]) => rule.meta?.fixable).map(([id]) => [prefix + id, 'error']));
 }
 
-describe.each(['eslint8', 'eslint9', 'eslint'])('--fix of %s', (host) => {
-  const { builtinRules, FlatESLint } = require(`${host}/use-at-your-own-risk`) as {
+describe.each(['eslint8', 'eslint9', 'eslint'] as const)('--fix of %s', (host) => {
+  const { builtinRules, FlatESLint } = requireEslint(host, '/use-at-your-own-risk') as {
     builtinRules: Map<string, Rule.RuleModule>;
     FlatESLint?: typeof ESLint;
   };
-  const Engine = FlatESLint ?? (require(host) as { ESLint: typeof ESLint }).ESLint;
+  const Engine = FlatESLint ?? (requireEslint(host) as { ESLint: typeof ESLint }).ESLint;
   const formatting: Linter.Config = {
     plugins: { '@stylistic': stylistic },
     rules: { ...fixable(builtinRules), ...fixable(Object.entries(stylistic.rules), '@stylistic/') },

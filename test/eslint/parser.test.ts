@@ -2,9 +2,9 @@ import path from 'node:path';
 import js from '@eslint/js';
 import typescriptParser from '@typescript-eslint/parser';
 import { Linter } from 'eslint';
-import { Linter as Linter9 } from 'eslint9';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';
+import { loadEslint9 } from '../support/eslint-versions.ts';
 import { scratch } from '../support/scratch.ts';
 
 const RULE = 'fallacies/require-timeout';
@@ -20,7 +20,7 @@ const TRICKY = [
 ].join('\n');
 
 describe.each([
-  ['9', Linter9 as unknown as typeof Linter],
+  ['9', loadEslint9().Linter],
   ['10', Linter],
 ])('configs.parser in ESLint %s', (_version, Engine) => {
   /** The text is unsaved: the file on disk is empty. */

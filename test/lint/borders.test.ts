@@ -4,8 +4,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import config from '../../.dependency-cruiser.js';
+import { installProgram } from '../../scripts/programs.mjs';
 
 const root = path.resolve(import.meta.dirname, '../..');
+const depcruise = path.join(await installProgram('dependency-cruiser'), 'bin/dependency-cruise.mjs');
 
 /** A file that crosses each border, and one beside it that may import what it does. */
 const crossings: Record<string, { readonly from: string; readonly code: string; readonly may?: readonly [from: string, code: string] }> = {
@@ -126,7 +128,7 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   },
   'ships-what-it-imports': {
     from: 'src/cli/d.ts',
-    code: "import { publint } from 'publint';",
+    code: "import { format } from 'prettier';",
     may: ['src/cli/e.ts', "import { Command } from 'commander';\nimport { readFileSync } from 'node:fs';"],
   },
   'no-typescript-eslint-root': {
@@ -188,7 +190,6 @@ beforeAll(() => {
   for (const name of ['node_modules', 'package.json', 'tsconfig.json', '.dependency-cruiser.js']) {
     symlinkSync(path.join(root, name), path.join(project, name));
   }
-  const depcruise = path.join(root, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
   const args = [depcruise, '--config', '.dependency-cruiser.js', '--output-type', 'json', 'src', 'rules', 'checklist', 'bench', 'lab'];
   const { stdout } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8', maxBuffer: 2 ** 26 });
   crossed = (JSON.parse(stdout) as { summary: { violations: typeof crossed } }).summary.violations;

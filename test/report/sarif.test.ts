@@ -7,7 +7,6 @@ import { rules } from '../../rules/registry.ts';
 import { at, finding, suppression } from '../support/analysis-literals.ts';
 import { ACTING, hostile } from '../support/hostile.ts';
 import { blocks } from '../support/page.ts';
-import { violations } from '../support/schemas.ts';
 import { checkReport } from './check-report-literal.ts';
 import { fullAnalysis } from './full-literals.ts';
 
@@ -18,12 +17,6 @@ function runOf(more: Partial<Analysis>): Run {
 }
 
 describe('SARIF', () => {
-  it('is valid by the 2.1.0 schema, hostile names and all', () => {
-    expect(violations('sarif', JSON.parse(toSarif(checkReport(fullAnalysis), rulePage)))).toEqual([]);
-    expect(violations('sarif', JSON.parse(toSarif(checkReport(), rulePage)))).toEqual([]);
-    expect(violations('sarif', { version: '2.1.0', runs: [{}] })).not.toEqual([]);
-  });
-
   it('describes each rule that ran, with its page and level', () => {
     const { driver } = runOf({}).tool;
     expect(driver.rules?.map(({ id }) => id)).toEqual(rules.map(({ id }) => id));

@@ -23,6 +23,11 @@ describe('a plain `npm test`', () => {
     expect(new Set(tested)).toEqual(new Set(rules.map(({ id }) => id)));
   });
 
+  it('installs no program', () => {
+    const installs = /\binstall(?:Program|LanguageServer)\(|support\/(?:eslint-versions|sarif-schema)\.ts/;
+    expect(chosen.filter((file) => installs.test(read(file)))).toEqual([]);
+  });
+
   it('has no test that is skipped on some systems, except for want of a browser', () => {
     const skips = /^ *(?:(?:it|describe)\.(?:skip|runIf|todo)|skip\()/m;
     expect(chosen.filter((file) => skips.test(read(file)))).toEqual([]);

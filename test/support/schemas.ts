@@ -1,13 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
 import type { ValidateFunction } from 'ajv';
-import Draft4 from 'ajv-draft-04';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const require = createRequire(import.meta.url);
 
 function readJson(file: string): object {
   return JSON.parse(readFileSync(file, 'utf8')) as object;
@@ -25,17 +22,14 @@ const COMPILERS = {
   review: () => own.compile(ownSchema('review')),
   answers: () => own.compile(ownSchema('design-review')),
   baseline: () => own.compile(ownSchema('baseline')),
-  sarif: () => {
-    // One of its patterns is no regular expression in Unicode mode.
-    const draft4 = new Draft4.default({ allErrors: true, strict: false, unicodeRegExp: false });
-    addFormats.default(draft4);
-    return draft4.compile(readJson(require.resolve('@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json')));
-  },
 };
 const compiled: Partial<Record<keyof typeof COMPILERS, ValidateFunction>> = {};
 
 /** What a document has against its schema; empty when it is valid. A schema is compiled on first use. */
 export function violations(schema: keyof typeof COMPILERS, document: unknown): readonly string[] {
-  const validate = (compiled[schema] ??= COMPILERS[schema]());
+  return violationsOf((compiled[schema] ??= COMPILERS[schema]()), document);
+}
+
+export function violationsOf(validate: ValidateFunction, document: unknown): readonly string[] {
   return validate(document) ? [] : (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message ?? ''}`);
 }
