@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { digestInputs, isInput } from './build-inputs.mjs';
 import { inlinePlugin } from './inline-asset.mjs';
+import { sharedShapesPlugin } from './shared-shapes.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
@@ -30,7 +31,7 @@ async function bundle() {
     input: entries,
     platform: 'node',
     external: isProvided,
-    plugins: [inlinePlugin],
+    plugins: [inlinePlugin, sharedShapesPlugin],
     onLog(level, log, print) {
       // An import that is neither provided nor found would fail only at the user's.
       if (log.code === 'UNRESOLVED_IMPORT') throw new Error(log.message);
