@@ -1,7 +1,7 @@
 /** Fills a map on demand. */
 
 /** Returns the entry of a local index or cache, and creates it on first use. */
-export function getOrCreate<K, V extends object>(map: Map<K, V>, key: K, create: () => NoInfer<V>): V {
+export function getOrCreate<K, V extends object | string | number>(map: Map<K, V>, key: K, create: () => NoInfer<V>): V {
   let value = map.get(key);
   if (value === undefined) {
     value = create();

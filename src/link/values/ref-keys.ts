@@ -1,11 +1,12 @@
 /** Identities of expressions, for the visited set of a traversal. */
+import { getOrCreate } from '../query/get-or-create.ts';
 import type { Frame, Ref } from './abstract.ts';
 
 /** Creates a function that returns equal keys for the same expression in the same frame. Create one for each traversal. */
 export function refKeys(): (ref: Ref) => string {
-  const frames = new Map<Frame | undefined, number>();
-  return ({ unit, id, frame }) => {
-    if (!frames.has(frame)) frames.set(frame, frames.size);
-    return `${String(frames.get(frame))}:${String(id)}:${unit.path}`;
-  };
+  // A short key is much quicker to hash than one that spells the file's path.
+  const numbers = new Map<Frame | string | undefined, number>();
+  const next = (): number => numbers.size;
+  return ({ unit, id, frame }) =>
+    `${String(getOrCreate(numbers, frame, next))}:${String(id)}:${String(getOrCreate(numbers, unit.path, next))}`;
 }

@@ -41,9 +41,12 @@ export function namesBreaker(unit: FileUnit): boolean {
 }
 
 export const coversIn = defineQuery((program: Program, unit: FileUnit): readonly Cover[] => {
-  const mayAsk = namesBreaker(unit) || unit.facts.calls.some((call) => isNamed(program, { unit, call }));
+  const named = new Set(unit.facts.calls.filter((call) => isNamed(program, { unit, call })));
+  const mayWrap = (call: CallEvent): boolean =>
+    named.has(call) || targetOf(program, { unit, call }) !== undefined || libraryBreakerAt(program, { unit, call }) !== undefined;
+  const mayAsk = named.size > 0 || namesBreaker(unit);
   const asked = mayAsk ? unit.facts.functions.flatMap((fn) => askedIn(program, unit, fn)) : [];
-  return [...unit.facts.calls.flatMap((call) => wrappedAt(program, call, unit) ?? []), ...asked];
+  return [...unit.facts.calls.filter(mayWrap).flatMap((call) => wrappedAt(program, call, unit) ?? []), ...asked];
 });
 
 function targetOf(program: Program, ref: CallRef): FunctionValue | undefined {

@@ -26,12 +26,10 @@ const COMMENT_LINES = 6;
 
 /** Each is in the function that writes, so it needs only the file's imports, and none of its callers. */
 export function failedCancellationsIn(program: Program, unit: FileUnit): readonly FailedCancellation[] {
-  if (!hasText(program, unit, CANCELLATION_TEXT)) return [];
+  if (!mentionsCancelling(program, unit)) return [];
   const sites = sitesAt(unit, unit.facts.calls, (call) => {
     const isReportedInHelper = (path: Path): boolean => path.some((_, hop) => hop > 0 && sitesOf(program, path.slice(hop)).length > 0);
-    const paths = pathsFrom(program, { unit, call }, false, 0).filter((path) =>
-      path.some((ref) => hasText(program, ref.unit, BILLING_TEXT)),
-    );
+    const paths = pathsFrom(program, { unit, call }, false, 0).filter((path) => path.some((ref) => mentionsBilling(program, ref.unit)));
     return paths.flatMap((path) => (isReportedInHelper(path) ? [] : sitesOf(program, path))).slice(0, 1);
   });
   // One handler often guards both "cancel now" and "cancel at the period's end".
@@ -40,9 +38,12 @@ export function failedCancellationsIn(program: Program, unit: FileUnit): readonl
   );
 }
 
-function hasText(program: Program, { path }: FileUnit, pattern: Pick<RegExp, 'test'>): boolean {
-  return pattern.test(textOfFile(program, path) ?? 'billing');
+function textMatches(pattern: Pick<RegExp, 'test'>): (program: Program, unit: FileUnit) => boolean {
+  return defineQuery((program: Program, { path }: FileUnit) => pattern.test(textOfFile(program, path) ?? 'billing'));
 }
+
+const mentionsCancelling = textMatches(CANCELLATION_TEXT);
+const mentionsBilling = textMatches(BILLING_TEXT);
 
 /** With `isRequest`, a caller has shown that the HTTP request of this helper cancels. */
 function pathsFrom(program: Program, ref: CallRef, isRequest: boolean, depth: number): readonly Path[] {
@@ -70,7 +71,7 @@ function repeatsCancellation(program: Program, { unit, call }: CallRef, among?: 
 /** One path to each cancellation. It recurses only with a greater `depth`, so a cycle ends at the limit. */
 const pathsIn = defineQuery(
   (program: Program, { unit, function: id }: FunctionValue, isRequest: boolean, depth: number): readonly Path[] => {
-    if (!isRequest && !hasText(program, unit, CANCELLATION_TEXT)) return [];
+    if (!isRequest && !mentionsCancelling(program, unit)) return [];
     const paths = callsWithin(unit, id).flatMap((call) => pathsFrom(program, { unit, call }, isRequest, depth));
     return [...new Map(paths.map((path) => [path.at(-1)?.call, path])).values()];
   },

@@ -14,7 +14,7 @@ import {
 } from '../../link/heuristics/index.ts';
 import { ALIAS, argumentIds, contains, isBefore, literalProperties, operands } from '../../link/ir/index.ts';
 import type { EventWrite } from '../../link/program-facts.ts';
-import { fieldsOf, stringOf, textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
+import { fieldsOf, refKeys, stringOf, textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { awaitsUnresolved, callsRunNow } from '../../models/calls/index.ts';
 import {
   argumentsAt,
@@ -167,7 +167,7 @@ function precedingOf(program: Program, { fn, event, dispatches = [] }: Handler, 
 function doubtBefore(program: Program, { calls, effects, tests }: Preceding, origins: readonly Ref[]): string | undefined {
   // `next(row.status, status)` may keep the stored status.
   const deciding = [...tests, ...callsAmong(origins).flatMap(argumentsAt)];
-  const tested = deciding.flatMap((test) => originsOf(program, [test]));
+  const tested = distinct(distinct(deciding).flatMap((test) => originsOf(program, [test])));
   if (tested.some((ref) => comparesTimes(program, ref))) return 'an earlier comparison may reject older events';
   if (tested.some((ref) => isProgress(fieldOf(ref)) && isStored(program, ref)))
     return 'a test of the stored status may reject older events';
@@ -188,6 +188,11 @@ function doubtBefore(program: Program, { calls, effects, tests }: Preceding, ori
   return used.some(mayFetch) || statuses.some((ref) => isInReply(program, ref))
     ? 'an earlier request may fetch the current state'
     : undefined;
+}
+
+function distinct(refs: readonly Ref[]): readonly Ref[] {
+  const keyOf = refKeys();
+  return [...new Map(refs.map((ref) => [keyOf(ref), ref])).values()];
 }
 
 function hasTime(program: Program, refs: readonly Ref[]): boolean {

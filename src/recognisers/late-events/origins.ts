@@ -3,6 +3,7 @@ import { stateSenders } from '../../catalog/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { HANDLING_TABLE, REQUEST_READER, WEBHOOK_HINT } from '../../link/heuristics/index.ts';
 import { ALIAS, CONTENTS, EXPRESSION, functionBody, operands, returnsOf, type Edges } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
 import { argumentInFrame, fieldsOf, refKeys, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { awaitsUnresolved } from '../../models/calls/index.ts';
 import { enteredFunctions, normaliseColumnName, sideEffectsAt, tableNameOf, type SideEffect } from '../../models/side-effects/index.ts';
@@ -12,7 +13,13 @@ const HOLDERS: Edges = [...ALIAS, 'member', 'element', 'rest', 'receiver'];
 
 /** The values and what they are computed from, through helpers and their parameters. The keys of an awaited lookup are left out. */
 export function originsOf(program: Program, starts: readonly Ref[], edges = PARTS): readonly Ref[] {
-  const next = (ref: Ref): readonly Ref[] => {
+  return search(starts, { next: (ref) => directOrigins(program, ref, edges), key: refKeys(), maxNodes: 'summaries.sideEffectCalls' })
+    .visited;
+}
+
+/** Every write of a handler asks about the same values. */
+const directOrigins = defineQuery(
+  (program: Program, ref: Ref, edges: Edges): readonly Ref[] => {
     const { unit } = ref;
     const value = unit.value(ref.id);
     if (value === undefined) return [];
@@ -26,9 +33,12 @@ export function originsOf(program: Program, starts: readonly Ref[], edges = PART
     );
     const parts = operands(unit.facts, value, call?.used === 'awaited' ? ['receiver'] : edges);
     return [...returned, ...parts.map((id) => ({ ...ref, id }))];
-  };
-  return search(starts, { next, key: refKeys(), maxNodes: 'summaries.sideEffectCalls' }).visited;
-}
+  },
+  {
+    key: (_program, { frame, unit }) => frame ?? unit,
+    variant: (_program, { id }, edges) => (edges === PARTS ? id : `holders of ${String(id)}`),
+  },
+);
 
 export const fieldOf = ({ unit, id }: Ref): string => normaliseColumnName(unit.identifier(id) ?? '');
 
