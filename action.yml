@@ -27,7 +27,7 @@ inputs:
     description: Whether to annotate and upload the open risks of design-review.yml too. With new-since, only those that the change adds or touches are annotated, and the job summary lists those that it closes. They never fail the step.
     default: 'false'
   show-places:
-    description: Whether to add a notice for each open place of the design review that the change adds, such as two writes without a transaction. Needs new-since. They never fail the step.
+    description: Whether to add a notice for each open hotspot that the change adds to the design review. A hotspot is code for a person to judge, such as two writes without a transaction. Needs new-since. They never fail the step.
     default: 'false'
   upload-sarif:
     description: Whether to upload the findings to code scanning, which needs write access to security-events.
@@ -92,7 +92,7 @@ runs:
         if [ "$INPUT_SHOW_PLACES" = true ] && [ -n "$INPUT_NEW_SINCE" ]; then
           places=--show=places
         elif [ "$INPUT_SHOW_PLACES" = true ]; then
-          echo "::notice::No places are listed: show-places needs new-since, and a base to compare with."
+          echo "::notice::No hotspots are listed: show-places needs new-since, and a base to compare with."
         elif [ "$INPUT_SHOW_PLACES" != false ]; then
           echo "::error::show-places must be true or false"
           exit 2

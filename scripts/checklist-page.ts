@@ -9,7 +9,7 @@ export function checklistPage(guidelines: readonly Guideline[]): string {
     `\`fallacies review --format checklist\` gives each of these ${guidelines.flatMap(({ items }) => items).length} items a [verdict](reports.md#verdicts). \`fallacies explain 4.6\` prints one item.`,
     '',
     'Rules judge source files. A system check judges services, their dependencies and their [deployment](../service-map.md).',
-    'One failing place fails the item. An unknown place, an open [hotspot](../fix.md#hotspots) or a [blind spot](../service-map.md#blind-spots) prevents a pass.',
+    'One failing place fails the item. An unknown place, an open [hotspot](../fix.md#hotspots) (code for a person to judge) or a [blind spot](../service-map.md#blind-spots) prevents a pass.',
     'An item with a question for a person passes only with an [answer](answers.md#the-answers-file).',
     '',
     ...guidelines.map(

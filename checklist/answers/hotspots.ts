@@ -128,49 +128,46 @@ export function reviewHotspotAnswers(
   const present = new Set([...reviewed.hotspots.map(({ fingerprint }) => fingerprint), ...places.map(({ id }) => id)]);
   const coverOf = coverFinder(risks, reviewed.date);
   return hotspots.map(withExpiry).map((given) => {
-    const noun = reviewed.hotspots.some(({ fingerprint }) => fingerprint === given.fingerprint) ? 'hotspot' : 'place';
     const cover = coverOf(given);
-    if (cover?.outcome?.status === 'fixed') return { ...given, ...statusAfterFix(given, noun, cover.id, present) };
-    const found = { ...given, ...statusOf(given, noun, reviewed, present), ...(isStale(given) && { stale: true }) };
+    if (cover?.outcome?.status === 'fixed') return { ...given, ...statusAfterFix(given, cover.id, present) };
+    const found = { ...given, ...statusOf(given, reviewed, present), ...(isStale(given) && { stale: true }) };
     if (given.risk === undefined || cover) return found;
-    const problem = `${subjectOf(given, noun)} names the risk ${given.risk}, but no risk has that id. Correct or remove \`risk\`.`;
+    const problem = `${subjectOf(given)} names the risk ${given.risk}, but no risk has that id. Correct or remove \`risk\`.`;
     return { ...found, problem: found.problem === undefined ? problem : `${problem} ${found.problem}` };
   });
 }
 
 /** A reopened place is answered again on the page, whose button for a yes is Fine. */
-function subjectOf(given: HotspotAnswer, noun: string): string {
+function subjectOf(given: HotspotAnswer): string {
   const answer = given.answer === 'yes' && isStale(given) ? 'Fine' : given.answer;
-  return `The answer '${answer}' to ${noun} ${shortId(given.fingerprint)}`;
+  return `The answer '${answer}' to hotspot ${shortId(given.fingerprint)}`;
 }
 
 function statusAfterFix(
   given: HotspotAnswer,
-  noun: string,
   risk: string,
   present: ReadonlySet<string>,
 ): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
   if (!fingerprintsOf(given).some((id) => present.has(id))) return { status: 'unneeded' };
   return {
     status: 'expired',
-    problem: `${subjectOf(given, noun)} names the fixed risk ${risk}, but the ${noun} remains. Answer it again.`,
+    problem: `${subjectOf(given)} names the fixed risk ${risk}, but the hotspot remains. Answer it again.`,
   };
 }
 
 function statusOf(
   given: HotspotAnswer,
-  noun: string,
   { date, system, allServices }: Reviewed,
   present: ReadonlySet<string>,
 ): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
-  const subject = subjectOf(given, noun);
+  const subject = subjectOf(given);
   const listed = fingerprintsOf(given);
   const unmatched = listed.filter((id) => !present.has(id));
   // A review of one part does not see the hotspots of the others.
   const seesAll = system.services === allServices;
   if (unmatched.length === listed.length) {
     return seesAll
-      ? { status: 'orphaned', problem: `${subject} matches no hotspot or other place; the code may have changed. It is kept.` }
+      ? { status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed. It is kept.` }
       : { status: 'unneeded' };
   }
   const invalid = whyInvalid(given, date);
@@ -178,9 +175,9 @@ function statusOf(
     const problem = `${subject} ${invalid.reason}.`;
     const current = listed.filter((id) => !unmatched.includes(id) && whyInvalid(forMember(given, id), date) === undefined);
     if (current.length === 0) return { status: invalid.status, problem };
-    return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} ${noun}s.` };
+    return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} hotspots.` };
   }
   if (seesAll && unmatched.length > 0)
-    return { status: 'applied', problem: `${subject} lists ${noun}s that are gone: ${unmatched.map(shortId).join(', ')}.` };
+    return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.map(shortId).join(', ')}.` };
   return { status: 'applied', ...missingPlace(given, subject) };
 }

@@ -179,7 +179,7 @@ function fromHotspotAnswer(given: HotspotAnswer, reviewed: RiskScope, citedStake
     // An edit of the call changes its fingerprint, whether or not it cures the fault.
     // A hotspot can also vanish while the cited code is unchanged, as after an upgrade. Only a reviewer closes either.
     const remains = isInScope(given, reviewed) && (isStale(given) || citesReviewedCode(given, reviewed));
-    const what = given.why ?? `Place ${identity.id} was answered no.`;
+    const what = given.why ?? `Hotspot ${identity.id} was answered no.`;
     return remains ? riskOf(given, reviewed, { ...identity, what, ...harm, items: [] }) : undefined;
   }
   const items = [...new Set(hotspots.flatMap((hotspot) => hotspot.items))];

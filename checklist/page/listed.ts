@@ -70,6 +70,11 @@ export function siteToken({ risk = '', fingerprint, path, note, what = note, lis
   return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
 }
 
+/** Stored traces hash the words that a hotspot had then. */
+function asFirstReleased(text: string): string {
+  return text.replace(/^This hotspot is now /, 'This question is now ');
+}
+
 /** A finding is known by the traits that the baseline compares, and a hotspot by its words. */
 export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
   const items = guidelines.flatMap((guideline) => guideline.items);
@@ -94,7 +99,7 @@ export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
     ...[...groupBy(hotspots, ({ fingerprint }) => tokenOf(fingerprint))].map(([token, [{ source, location, question, stakes }]]): Trace => [
       token,
       tokenOf(source, location.path),
-      tokenOf(question, stakes === 'money' ? countOf(REPEATED_WRITES, location.path) : ''),
+      tokenOf(asFirstReleased(question), stakes === 'money' ? countOf(REPEATED_WRITES, location.path) : ''),
       token,
     ]),
   ];

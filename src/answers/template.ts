@@ -6,8 +6,8 @@ version: 1`;
 
 const HEADER = `${FILE_START}
 
-# Run \`fallacies answer\`: it shows each open question with its code, and fills in this file.
-# To answer by hand, add these keys under a question. A blank entry stays open.
+# Run \`fallacies answer\`: it shows each open question and hotspot (code for a person to judge), and fills in this file.
+# To answer by hand, add these keys under an entry. A blank entry stays open.
 #   answer: yes, no, n/a, or accepted for a risk that you take
 #   why: the reason
 #   expires: YYYY-MM-DD, required for accepted

@@ -30,7 +30,7 @@ interface Question {
   readonly unasked?: Finding;
 }
 
-const OTHER_QUESTION = 'a new kind of finding asks another question here';
+const OTHER_QUESTION = 'a new kind of finding asks something else here';
 const ASKS = 'Is it safe all the same?';
 
 /** The answers are resolved. One that is among the `negligible` hotspots keeps its facts from there. */
@@ -74,7 +74,7 @@ export function formerHotspots(
     const { location } = [first, ...first.related].find((one) => isAt(one.location, own.today)) ?? entry ?? first;
     const { stakes, severity } = first;
     const kept = negligible.find((one) => one.fingerprint === fingerprint);
-    const observation = `This question is now a ${severity} finding. ${whatOf(first)}`;
+    const observation = `This hotspot is now a ${severity} finding. ${whatOf(first)}`;
     return {
       hotspot: {
         ...kind,

@@ -25,7 +25,7 @@ export function gatherPlaces(analysis: Analysis, { includes, hotspotsAnsweredBy 
   if (provenance === undefined || files.length === 0) return { warnings: [] };
   const { world } = provenance;
   const known = new Set(world.warnings.map((warning) => JSON.stringify(warning)));
-  const found = world.faults.contain('.', 'listing the places', () =>
+  const found = world.faults.contain('.', "listing the review's hotspots", () =>
     search(provenance, { files, hotspotsAnsweredBy, isForPairing: true }),
   );
   const late = world.warnings.filter((warning) => !known.has(JSON.stringify(warning)));

@@ -27,7 +27,7 @@ const RULE_NAMES = [...RULE_IDS, ...RULE_IDS.map((id) => PLUGIN_PREFIX + id)];
 export const hotspotsRule: RuleModule = {
   meta: {
     type: 'suggestion',
-    docs: { description: 'Ask about suspicious code that the rules cannot decide.', url: `${pageUrl('docs/fix.md')}#hotspots` },
+    docs: { description: 'Show hotspots: suspicious code that the rules cannot decide.', url: `${pageUrl('docs/fix.md')}#hotspots` },
     messages: { hotspot: '{{question}} ({{rule}})', ...UNUSABLE_INPUT },
     schema: [
       {

@@ -134,7 +134,7 @@ describe('the page of a team', () => {
     expect(
       text
         .split('### ')
-        .filter((part) => part.includes('[has new places]'))
+        .filter((part) => part.includes('[has new hotspots]'))
         .map((part) => part[0]),
     ).toEqual(['7']);
   });

@@ -37,12 +37,12 @@ describe('places with one cause', () => {
     const root = mailsProject();
     expect(violations('review', await reviewOf(root))).toEqual([]);
     const [page, id] = [await summary(root), await groupId(root)];
-    expect(page).toMatch(/4 places do not wait for work that calls `?nodemailer/);
+    expect(page).toMatch(/4 hotspots do not wait for work that calls `?nodemailer/);
     expect(page).toContain('src/app.js:4, src/app.js:7, src/app.js:10, src/app.js:13');
     expect(page).toContain(id);
     await record(root, { id, dismiss: 'Users can ask again' });
     expect(await statesOf(root)).toEqual(['settled', 'settled', 'settled', 'settled']);
-    expect((await fallacies(root, 'answer', id, '--dismiss', 'Again')).stderr).toContain('has no open place');
+    expect((await fallacies(root, 'answer', id, '--dismiss', 'Again')).stderr).toContain('has no open hotspot');
     expect((await fallacies(root, 'answer', id, '--remove')).stderr).toContain('takes only a new answer');
   });
 

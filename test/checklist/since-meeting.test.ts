@@ -39,7 +39,7 @@ describe('an outcome', () => {
     const root = await finished({ id: 'src/join.js:6', dismiss: 'A sweep repairs it' });
     const later = ['--date', '2040-01-01'];
     for (const format of ['md', 'html', 'summary', 'brief', 'checklist'])
-      expect(await printed(root, format, ...later), format).toMatch(/approved on 2026-03-01.+1 place to check.+reopened\b/);
+      expect(await printed(root, format, ...later), format).toMatch(/approved on 2026-03-01.+1 hotspot.+reopened\b/);
     expect(await printed(root, 'md', ...later)).toMatch(/Review finished:[^.]+outcome: approved on 2026-03-01/);
     await record(root, { recommendation: 'Ship it.' });
     expect(await printed(root, 'summary', ...later)).toMatch(/Outcome: approved on 2026-03-01.+join\.js:6.+\[reopened\]/);
@@ -51,7 +51,7 @@ describe('an outcome', () => {
       write(root, file, `\n\n${readFileSync(path.join(root, file), 'utf8')}`);
     expect(await since(root)).toEqual(NOTHING);
     const page = await printed(root, 'summary');
-    expect(page).toContain('No open problem or place is new or reopened since.');
+    expect(page).toContain('No open problem or hotspot is new or reopened since.');
     expect(page).toContain('… 2 open');
     expect(page).not.toContain('POST /member');
   });
@@ -68,7 +68,7 @@ describe('an outcome', () => {
     write(root, 'r.json', JSON.stringify(await reviewOf(root)));
     const pages = [await printed(root, 'summary'), (await fallacies(root, 'merge', 'r.json')).stdout];
     for (const page of pages) for (const name of [...names, 'users.js']) expect(page).toContain(name);
-    expect(await printed(root, 'brief')).toContain('1 problem and 8 places to check appeared or reopened');
+    expect(await printed(root, 'brief')).toContain('1 problem and 8 hotspots appeared or reopened');
     expect(pages[0]?.split('Checklist')[1]?.match(/\[new\]/g)).toHaveLength(8);
     expect(await record(root, { id: 'src/join.js:6', dismiss: 'A sweep repairs it' })).toMatch(
       /approved on\s+2026-03-01[^]+new: src\/users\.js/,
@@ -104,7 +104,7 @@ describe('an outcome', () => {
     const root = await finished();
     const listed = listedOn(await reviewOf(root, 'src/lock.js'));
     write(root, 'design-review.yml', answersText(root).replace(/listed: .*/, `listed: ${listed}`));
-    expect(await printed(root, 'summary', 'src/lock.js')).toContain('No open problem or place in the reviewed paths is new');
+    expect(await printed(root, 'summary', 'src/lock.js')).toContain('No open problem or hotspot in the reviewed paths is new');
     expect(await since(root)).toMatchObject({
       places: { length: 2 },
       problems: expect.arrayContaining([expect.objectContaining({ id: 'no-timeout' })]) as unknown,

@@ -51,7 +51,7 @@ it('dismisses a finding by its line', async () => {
 });
 
 it.each([
-  ['src/lock.js:1', /has 2 places.*\n +[\da-f]{8} .*\n +[\da-f]{8} /],
+  ['src/lock.js:1', /has 2 hotspots.*\n +[\da-f]{8} .*\n +[\da-f]{8} /],
   ['src/join.js:4', /nearest lines: 6/],
 ])('writes nothing for %s', async (line, message) => {
   const root = placesProject({
@@ -69,7 +69,7 @@ it('asks again when the function changes, and follows a rename', async () => {
   await answer(root, 'src/join.js:6', 'src/join.js:11', '--dismiss', 'Safe');
   editJoin(root, 'res.end()', 'res.sendStatus(201)');
   expect(await statesOf(root)).toEqual(['open', 'settled', 'open']);
-  expect(await answer(root, '--list')).toMatch(/The answer 'Fine' to place [\da-f]{8} is stale/);
+  expect(await answer(root, '--list')).toMatch(/The answer 'Fine' to hotspot [\da-f]{8} is stale/);
   await answer(root, 'src/join.js:6', '--rechecked');
   renameSync(path.join(root, 'src/join.js'), path.join(root, 'src/enrol.js'));
   expect(await statesOf(root)).toEqual(['settled', 'settled', 'open']);

@@ -86,7 +86,7 @@ describe('answer', () => {
 
   it('counts hotspots as the review does, whose problems use the ids of the list', async () => {
     const root = answerProject();
-    expect(await answer(root, '--list')).toContain('Places (3 in 1 group)');
+    expect(await answer(root, '--list')).toContain('Hotspots, which are code for you to judge (3 in 1 group)');
     const [hotspot = ''] = (await first(root, 'hotspot')).ids;
     const finding = (await first(root, 'risk')).members[0]?.id ?? '';
     await fromJson(

@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { assert, expect, it } from 'vitest';
+import { listedOn } from '../../checklist/index.ts';
 import { readCases } from '../support/cases.ts';
 import { placesOf, reviewOf } from '../support/places-project.ts';
 import { scratch } from '../support/scratch.ts';
@@ -21,5 +22,8 @@ it.each([
   );
   const place = placesOf(review).find(({ id }) => id.startsWith(hotspot));
   expect(place).toMatchObject({ state, note: expect.stringContaining('Looked at before') as unknown });
-  expect(JSON.stringify(review)).toContain('This question is now a');
+  expect(JSON.stringify(review)).toContain('This hotspot is now a');
+  // An outcome stores a hash of these words, and 0.13.0 had others.
+  const asReleased = JSON.parse(JSON.stringify(review).replaceAll('This hotspot is now', 'This question is now')) as typeof review;
+  expect(listedOn(review)).toBe(listedOn(asReleased));
 });

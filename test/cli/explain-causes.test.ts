@@ -55,6 +55,6 @@ describe('explain', () => {
   });
 
   it.each(Object.keys(QUESTION_OF_KIND))('accepts the kind of place %s', async (kind) => {
-    expect(await explain('', kind)).toMatch(new RegExp(`^${kind}: a (?:kind of place|source of hotspots)`, 'm'));
+    expect(await explain('', kind)).toMatch(new RegExp(`^${kind}: a kind of hotspot`, 'm'));
   });
 });

@@ -86,9 +86,9 @@ describe('review --since', () => {
     const { guideline } = (await changes(root, earlier)).new[0] ?? expect.unreachable();
     record(root, { guidelines: { 1: { rating: 'met', why: 'Agreed.' }, [guideline]: { rating: 'met', why: 'Agreed.' } } });
     const { stdout } = await fallacies(root, 'review', '--since', stored(earlier));
-    expect(stdout).toContain('1 new place to review, 1 gone.');
-    expect(stdout).toContain(`gained a place: G${guideline}.`);
-    expect(stdout).toMatch(/New place.*members.*Place that is gone.*morning/s);
+    expect(stdout).toContain('1 new hotspot to review, 1 gone.');
+    expect(stdout).toContain(`gained a hotspot: G${guideline}.`);
+    expect(stdout).toMatch(/New hotspot.*members.*Hotspot that is gone.*morning/s);
   });
 
   it('calls no place new or gone that one review left out', async () => {

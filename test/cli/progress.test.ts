@@ -85,7 +85,7 @@ describe('progress', () => {
       'building the system model',
       'looking for hotspots',
       'answering the checklist',
-      'listing places to check',
+      'listing hotspots for the review',
       ownPhase,
       'writing the report',
     ];

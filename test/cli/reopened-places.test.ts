@@ -62,11 +62,16 @@ describe('check --show places', () => {
     dropGuard(root);
     const why = 'Reopened: the code at src/handlers.js:2 has changed';
     for (const [flags, ...texts] of [
-      ['--format=terminal', 'reopened place', 'answer ID --rechecked', '0 new places seen in the changed files; 1 place reopened'],
-      ['--quiet', 'reopened place'],
+      [
+        '--format=terminal',
+        'reopened hotspot',
+        'answer ID --rechecked',
+        '0 new hotspots for the review in the changed files; 1 hotspot reopened',
+      ],
+      ['--quiet', 'reopened hotspot'],
       ['--format=compact', `${PAYOUTS}:24: note:`],
-      ['--format=github', 'title=fallacies/reopened-place', '--rechecked'],
-      ['--format=markdown', 'Reopened place to review'],
+      ['--format=github', 'title=fallacies/reopened-hotspot', '--rechecked'],
+      ['--format=markdown', 'Reopened hotspot'],
     ]) {
       const { code, stdout } = await fallacies(root, 'check', ...SHOW, flags);
       expect(code).toBe(0);

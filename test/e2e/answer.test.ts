@@ -40,8 +40,8 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
   it('show escaped code, keep an answer through Ctrl-C, and resume with what was skipped', async () => {
     const root = answerProject({ 'src/a.js': `// \u001b]0;title\u0007\n${RELEASE}` });
     const session = start(root);
-    await session.choose('Places');
-    expect(await session.until('for all 3 places')).toMatch(/\\x1b\]0;title[^]*> 3 +await store\.delete/);
+    await session.choose('Hotspots');
+    expect(await session.until('for all 3 hotspots')).toMatch(/\\x1b\]0;title[^]*> 3 +await store\.delete/);
     await session.choose('Go through them');
     await session.choose('Skip');
     await session.choose('No,');
@@ -52,8 +52,8 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     expect(session.output()).not.toContain('\u001b]0;');
 
     const resumed = start(root);
-    await resumed.choose('Places');
-    await resumed.until('for all 2 places');
+    await resumed.choose('Hotspots');
+    await resumed.until('for all 2 hotspots');
     await resumed.choose('Yes');
     await resumed.type('Why?', 'One worker.');
     await resumed.choose('Quit');
@@ -67,7 +67,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
   it('settle one place as fine, and record a risk at another', async () => {
     const root = placesProject();
     const session = start(root);
-    await session.choose('Places');
+    await session.choose('Hotspots');
     await session.choose('Go through them');
     expect(await session.choose('Fine')).toContain('src/join.js:6');
     await session.type('Why is it harmless?', 'A job repairs it.');
@@ -85,8 +85,8 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
   it('record one risk for all places of a question', async () => {
     const root = placesProject();
     const session = start(root);
-    await session.choose('Places');
-    expect(await session.choose('Risk')).toContain('for all 2 places');
+    await session.choose('Hotspots');
+    expect(await session.choose('Risk')).toContain('for all 2 hotspots');
     await session.type('What goes wrong?', 'Half done');
     await session.choose('low');
     await session.choose('Back');
@@ -99,7 +99,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
   it('do not ask again about a hotspot that was answered with its place', async () => {
     const root = placesProject({ 'src/join.js': LEAVE });
     const session = start(root);
-    await session.choose('Places');
+    await session.choose('Hotspots');
     await session.choose('Fine');
     await session.type('Why is it harmless?', 'One captain edits a team.');
     expect(await session.choose('Back')).toContain('src/lock.js:2');
@@ -153,7 +153,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
       await session.until(`Draft ${id}`);
       await session.choose('Confirm');
     }
-    await session.choose('Places');
+    await session.choose('Hotspots');
     await session.choose('Covered by');
     await session.type('Which risk?', 'cc');
     await session.choose('Confirmed risks');
@@ -209,7 +209,7 @@ describe.skipIf(!hasScript)('the prompts, in a terminal from util-linux script',
     it('fit 80 by 24, and show the rest of a cut draft before it is confirmed', async () => {
       const root = crowded();
       const session = start(root);
-      for (const part of ['Places', 'Problems', 'Checklist']) {
+      for (const part of ['Hotspots', 'Problems', 'Checklist']) {
         await session.choose(part);
         expect(fitted(await session.choose('Back'))).toContain('(1 of ');
       }

@@ -92,18 +92,16 @@ describe('the HTML report', () => {
     const page = await open(await blankHtml(), { viewport: { width: 1440, height: 900 }, javaScriptEnabled: false });
     expect(await page.locator('.tile').count()).toBe(10);
     expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+\d+ questions open[^]+No outcome yet/);
-    expect((await page.locator('#start .badge:visible').allInnerTexts()).join()).toMatch(
-      /^Critical(?:,Critical)*(?:,High)*(?:,To check)*$/,
-    );
+    expect((await page.locator('#start .badge:visible').allInnerTexts()).join()).toMatch(/^Critical(?:,Critical)*(?:,High)*(?:,Hotspot)*$/);
     const list = (await page.locator('#start li:nth-child(-n+6)').last().boundingBox()) ?? expect.unreachable();
     expect(list.y + list.height).toBeLessThan(900);
   });
 
-  it('visits each open place once with "Next place", and shows its code', async () => {
+  it('visits each open place once with "Next hotspot", and shows its code', async () => {
     const page = await open(await blankHtml());
     const visited = new Set();
     for (let answered = 1; answered <= 10; answered += 1) {
-      await page.getByRole('button', { name: 'Next place' }).press('Enter');
+      await page.getByRole('button', { name: 'Next hotspot' }).press('Enter');
       expect(await page.locator('.current mark:visible').count()).toBeGreaterThan(0);
       visited.add(await page.locator('.current').getAttribute('id'));
       await page.keyboard.press('Space');
@@ -112,7 +110,7 @@ describe('the HTML report', () => {
     }
     expect(visited.size).toBe(10);
     expect(await page.locator('#tally-8').innerText()).toBe('All answered');
-    await page.getByRole('button', { name: 'Next place' }).press('Enter');
+    await page.getByRole('button', { name: 'Next hotspot' }).press('Enter');
     expect(await page.locator('#decision :focus').count()).toBe(1);
   });
 

@@ -245,9 +245,9 @@ it('answers a group at once, except for a place with its own answer', async () =
   await showReview(page, root);
   await setFolds(page, true);
   await tick(page, /POST \/b does not wait/, 'Fine', 'Only a greeting');
-  await tick(page, /^4 places/, 'Risk', 'Mail is lost');
+  await tick(page, /^4 hotspots/, 'Risk', 'Mail is lost');
   await page.reload();
-  await input(page, /^4 places/, 'Severity').selectOption('high');
+  await input(page, /^4 hotspots/, 'Severity').selectOption('high');
   await action(page, 'Mail is lost').getByLabel('Due').fill('2099-01-31');
   expect(await status(page)).toBe('4 answers to save.');
   await page.getByLabel('Chair').fill('Ann');

@@ -49,7 +49,7 @@ it('completes a review with the commands of the guide, then compares and merges 
   const [start = '', ...others] = [guide, recording].flatMap(scriptsOf);
   run(`${start}\nnpx --no-install fallacies review --format json --output before.json\nwait`);
   const [hotspot = 'no hotspot'] = openHotspotsOf(JSON.parse(read('before.json')) as Review).map(({ fingerprint }) => shortId(fingerprint));
-  const [listed, recorded] = others.map((script) => run(script.replace('PLACE_ID', hotspot)));
+  const [listed, recorded] = others.map((script) => run(script.replace('HOTSPOT_ID', hotspot)));
   for (const id of [hotspot, 'b28a7875', '1d0bf743']) {
     expect(listed).toContain(id);
     expect(read('design-review.yml')).toContain(id);

@@ -59,7 +59,7 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
   const outputs = blocks.map(({ lang, text }) => {
     if (text.includes('--drafts')) run('node_modules/.bin/fallacies answer --stdin --by agent --proposed', JSON.stringify(DRAFTS));
     if (text.includes('--new-since')) editCitedCode(cwd);
-    if (lang === 'sh') return run(text.replace('PLACE_ID', hotspot));
+    if (lang === 'sh') return run(text.replace('HOTSPOT_ID', hotspot));
     writeFileSync(path.join(tools, 'file-tickets.mjs'), text);
     return run(`node "${tools}/file-tickets.mjs" && node "${tools}/file-tickets.mjs"`);
   });

@@ -35,8 +35,8 @@ const between = (text: string, start: string, end: string): string => text.split
 function workIn(text: string, row: RegExp, titles: readonly string[]): string[] {
   return text.split(row).flatMap((part) => {
     const [title] = titles.filter((one) => part.includes(one)).sort((a, b) => part.indexOf(a) - part.indexOf(b));
-    const severity = /\b(?:critical|high|medium|low|to check)\b/.exec(part.toLowerCase())?.[0];
-    return title === undefined || severity === 'to check' || part.includes('no longer found') ? [] : `${severity} ${title}`;
+    const severity = /\b(?:critical|high|medium|low|hotspot)\b/.exec(part.toLowerCase())?.[0];
+    return title === undefined || severity === 'hotspot' || part.includes('no longer found') ? [] : `${severity} ${title}`;
   });
 }
 

@@ -71,7 +71,7 @@ describe('after an outcome', () => {
     await run('answer', '--meeting', 'approved');
     for (const option of ["method: 'POST' }", 'body: req.body }'])
       edit(root, 'src/main.js', option, `signal: AbortSignal.timeout(5000), ${option}`);
-    expect(await brief()).toContain('No open problem or place is new or reopened since. 2 places were fixed.');
+    expect(await brief()).toContain('No open problem or hotspot is new or reopened since. 2 places were fixed.');
     expect(violations('review', await review())).toEqual([]);
   });
 
@@ -128,7 +128,7 @@ app.get('/tax', async (req, res) => res.sendStatus((await fetch('https://tax.exa
 
   it.each([
     ['a risk', '', [...SOLD_TWICE, ...ACCEPT], '1 risk'],
-    ['a place', '', ['src/main.js:6', ...ACCEPT], '1 place to check'],
+    ['a place', '', ['src/main.js:6', ...ACCEPT], '1 hotspot'],
     ['an item', '', ['1.1', ...ACCEPT], '1 problem'],
     ['the only place of a problem', ignored, ['src/main.js:10', '--dismiss', 'A proxy'], '1 problem'],
     ['a further place of a problem', ignored, ['no-timeout', '--owner', 'ops'], '1 problem'],

@@ -8,7 +8,7 @@ import { hasChosenId, ITEMS, printedId, type Subject } from './subjects.ts';
 
 const USAGE: Readonly<Record<Section, string>> = {
   answers: 'is a checklist item, which takes --answer and --why',
-  hotspots: 'is a place to review, which takes --dismiss, --risk, --accept, --covered-by, or --answer and --why',
+  hotspots: 'is a hotspot, which takes --dismiss, --risk, --accept, --covered-by, or --answer and --why',
   risks:
     "is a reviewer's risk, which takes --confirm, --dismiss, --duplicate-of, --accept, --fixed, --reopen, --severity, --reason, --fix, --owner, --due, --ticket or --remove",
   triage: 'is a risk or finding of the analysis, which takes --dismiss, --covered-by, --owner, --due or --ticket',
@@ -24,7 +24,7 @@ const USAGE: Readonly<Record<Section, string>> = {
 const ANSWER_ADVICE = {
   dismissed: 'If it is no risk, use --answer yes (or n/a) --why TEXT',
   outcome: 'Once it is fixed, use --answer yes --why TEXT; to accept it, --accept REASON --expires DATE',
-  reopen: 'To ask the question again, --remove its answer',
+  reopen: 'To open it again, --remove its answer',
 };
 
 /** What to do instead, by the key that a section does not take. */

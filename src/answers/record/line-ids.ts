@@ -32,7 +32,12 @@ export function findAtLine(wanted: Citation, request: Request, review: Review): 
   if (only && others.length === 0) return only;
   if (only) {
     const rows = [only, ...others].map(({ id, text }) => visible(`  ${printedId(id)}  ${text}`));
-    throw new InputError([`${at} has ${rows.length} places, so nothing was recorded. Name one or more by id:`, ...rows].join('\n'));
+    throw new InputError(
+      [
+        `${at} has ${rows.length} ${only.section === 'hotspots' ? 'hotspots' : 'entries'}, so nothing was recorded. Name one or more by id:`,
+        ...rows,
+      ].join('\n'),
+    );
   }
   const problem = review.pageProblems?.find(({ places }) => places.some((place) => isHere(place.at)));
   if (problem)

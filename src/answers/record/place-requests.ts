@@ -73,11 +73,11 @@ function groupNamed(typed: string, request: Request, answered: readonly string[]
   const group = groups.find(({ id }) => namesFingerprint(typed, id));
   if (group === undefined) return undefined;
   if ((request.answer ?? request.dismissed ?? request.title ?? request.risk ?? request.duplicateOf) === undefined)
-    throw new InputError(`${typed} is a group of places, which takes only a new answer. To change an answer, name one of its places`);
+    throw new InputError(`${typed} is a group of hotspots, which takes only a new answer. To change an answer, name one of its hotspots`);
   const [first, ...others] = askedPlaces(review)
     .flatMap(({ id, ids, state }) => (state === 'open' && group.places.includes(id) ? ids : []))
     .filter((id) => !answered.some((one) => namesFingerprint(one, id)));
-  if (first === undefined) throw new InputError(`the group ${typed} has no open place. To change an answer, name its place`);
+  if (first === undefined) throw new InputError(`the group ${typed} has no open hotspot. To change an answer, name its hotspot`);
   return { section: 'hotspots', ids: [first, ...others] };
 }
 
@@ -119,7 +119,7 @@ function withDefaults(request: Request, defaults: RiskDefaults, covered: readonl
       `Its severity is ${severity}${worst ? ", like the problem's" : ' by default'}; --severity changes it.`,
     request.reason === undefined &&
       !worst &&
-      'No reason was given, so the record quotes the question asked at this place; --reason replaces that.',
+      'No reason was given, so the record quotes the question that lists this hotspot; --reason replaces that.',
   ].filter((note) => note !== false);
   return {
     severity,

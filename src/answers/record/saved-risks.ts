@@ -65,7 +65,7 @@ function closedAnswers(accepted: readonly Accepted[], entries: readonly Entry[],
     const { what: title, severity, at, by = '', on = '', owner = '', due = '', ticket = '' } = risk;
     const id = unusedId(title, taken);
     taken.add(id);
-    const reason = `The place at ${at.path}:${at.line} was answered no.`;
+    const reason = `The hotspot at ${at.path}:${at.line} was answered no.`;
     return [{ ...about('risks', id), title, severity, reason, by, on, owner, due, ticket }, rejection(id, ending[0].answer)];
   });
 }

@@ -141,7 +141,7 @@ function findSubject(typed: string, request: Request, known: readonly Subject[],
     typed,
     known.flatMap(({ ids: [id] }) => [printedId(id), id]),
   );
-  throw new InputError(`no place, item, hotspot, risk or finding has the id '${typed}'${hint || '.'} See \`fallacies answer --list\`.`);
+  throw new InputError(`no item, hotspot, risk or finding has the id '${typed}'${hint || '.'} See \`fallacies answer --list\`.`);
 }
 
 /** `risks/scope` names the section too. */

@@ -14,7 +14,7 @@ const NOUNS: Readonly<Record<Section, readonly [one: string, several: string]>> 
   guidelines: ['rating', 'ratings'],
   conclusion: ['part of the conclusion', 'parts of the conclusion'],
   triage: ['answer to a problem', 'answers to problems'],
-  hotspots: ['answer to a place', 'answers to places'],
+  hotspots: ['answer to a hotspot', 'answers to hotspots'],
   answers: ['checklist answer', 'checklist answers'],
   imports: ['note of an import', 'notes of imports'],
 };

@@ -268,7 +268,7 @@ function placeEntries(review: Review, listed: ReadonlySet<string>): readonly Ope
       question: question.id,
       ids: members.map(({ id }) => id),
       title: question.question,
-      details: [`guideline ${question.guideline}; the answer yes means that a place is fine`],
+      details: [`guideline ${question.guideline}; the answer yes means that a hotspot is fine`],
       places: members.map(({ place }) => place),
       members,
     };

@@ -21,7 +21,10 @@ const HEADINGS: Readonly<Record<Group, readonly [title: string, flags: string]>>
   surroundings: ['Entries where only the code around the cited lines changed', 'ID... --rechecked; a risk also takes --fixed'],
   invalid: ['Invalid entries', 'ID with new values, or --remove'],
   risk: ['Problems', 'ID --covered-by RISK, --dismiss REASON, or --owner NAME --due DATE'],
-  hotspot: ['Places', 'ID... --dismiss REASON, --risk TITLE, --covered-by RISK, or --accept REASON --expires DATE'],
+  hotspot: [
+    'Hotspots, which are code for you to judge',
+    'ID... --dismiss REASON, --risk TITLE, --covered-by RISK, or --accept REASON --expires DATE',
+  ],
   draft: ['Drafts', '--drafts, ID --confirm, or ID --remove; a risk also takes --dismiss REASON'],
   item: ['Checklist items', 'ID --answer yes|no|n/a|accepted --why TEXT'],
 };

@@ -111,7 +111,7 @@ function answerOf(
     return { ...request, seen, ...(withdrawn && { withdrawn }) };
   }
   if (seen.cited && (request.dismissed ?? request.title) === undefined)
-    throw new InputError(`the place ${entry.id} needs a reason in 'dismissed', or a risk's 'title'`);
+    throw new InputError(`the hotspot ${entry.id} needs a reason in 'dismissed', or a risk's 'title'`);
   if (seen.part === 'added' && request.title === undefined) throw new InputError(`the risk ${entry.id} needs a 'title'`);
   if (given.length === 0) throw new InputError(`the saved answer to ${entry.id} needs one of ${keys.join(', ')}`);
   return { ...request, seen, location: location.trim(), ...(request.verdict && listed && { listed }) };

@@ -29,12 +29,12 @@ export async function newPlaces(
   const earlier = bases.flatMap((base) => base.analysis.places ?? []);
   const faults = [current, ...earlier]
     .flatMap((search) => search?.warnings ?? [])
-    .map(({ path, message }) => `${path}: ${message} (the list of new places may be wrong)`);
+    .map(({ path, message }) => `${path}: ${message} (the list of new hotspots may be wrong)`);
   if (current?.facts === undefined) return { places: [], notes: faults };
-  const branch = await answering(analysis, current.facts, 'places are listed without their answers');
+  const branch = await answering(analysis, current.facts, 'hotspots are listed without their answers');
   const before = await Promise.all(
     bases.flatMap(({ analysis: base }) =>
-      base.places?.facts ? answering(base, base.places.facts, 'at the merge base, so reopened places may be missing') : [],
+      base.places?.facts ? answering(base, base.places.facts, 'at the merge base, so reopened hotspots may be missing') : [],
     ),
   );
   const { date, notes: dateNotes } = dateOf(io);
@@ -46,7 +46,7 @@ export async function newPlaces(
   const notes = [...dateNotes, ...(branch.notes.length > 0 ? branch.notes : before.flatMap((base) => base.notes))];
   const unsure = places
     .filter(({ at, reopened }) => !reopened && damaged.has(at.path))
-    .map(({ at }) => `${at.path}: not fully analysed at the merge base, so its places may not be new`);
+    .map(({ at }) => `${at.path}: not fully analysed at the merge base, so its hotspots may not be new`);
   return { places, notes: [...new Set([...faults, ...notes, ...unsure])] };
 }
 
@@ -72,7 +72,7 @@ function dateOf(io: Io): { readonly date: string; readonly notes: readonly strin
   try {
     return { date: reviewDate(undefined, io), notes: [] };
   } catch (error) {
-    return { date: io.today(), notes: notesOf(error, "places are listed with today's date") };
+    return { date: io.today(), notes: notesOf(error, "hotspots are listed with today's date") };
   }
 }
 

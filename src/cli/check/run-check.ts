@@ -194,7 +194,7 @@ function validateSarifFlags({ format, sarifCategory, sarifOmitSuppressed, sarifG
 
 function validateShow({ format, newSince, show = [] }: CheckOptions): void {
   if (show.includes('places') && newSince === undefined) {
-    throw new InputError('--show places needs --new-since, such as --new-since main; `fallacies review` lists all places');
+    throw new InputError('--show places needs --new-since, such as --new-since main; `fallacies review` lists all hotspots');
   }
   if (show.includes('places') && (format === 'sarif' || format === 'gitlab')) {
     throw new InputError('--show places needs --format terminal, compact, json, markdown or github');

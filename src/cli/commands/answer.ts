@@ -13,7 +13,7 @@ Record the files that the review page saved:
   fallacies answer --import ann.json bo.json
 See what is open, with ids:
   fallacies answer --list
-Mark a place as fine, or dismiss a problem:
+Mark a hotspot as fine, or dismiss a problem:
   fallacies answer src/join.ts:41 --dismiss "A nightly job repairs it"
 Record a risk:
   fallacies answer src/join.ts:41 --risk "A seat is sold twice" --severity high
@@ -56,7 +56,10 @@ export function addAnswer(program: Command, session: Session): void {
   const command = program.command('answer');
   command
     .description('record answers, risks, decisions, actions, ratings and owners in design-review.yml')
-    .argument('[id...]', 'places, items, problems, risks, findings or other entries: an id, path:line, or a label such as R1')
+    .argument(
+      '[id...]',
+      'hotspots (code for a person to judge), items, problems, risks, findings or other entries: an id, path:line, or a label such as R1',
+    )
     .optionsGroup('See what is open:')
     .option('--list', 'print what is open, with ids, and write nothing')
     .option('--checklist', 'with --list, also print the open checklist items; the JSON always has them')
@@ -77,7 +80,7 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--expires <date>', 'the last day on which the answer or acceptance counts, YYYY-MM-DD', parseDate)
     .option('--evidence <link>', 'a link or path that supports the answer; repeatable', collect)
     .optionsGroup('Record a risk:')
-    .option('--risk <title>', 'record a risk that you found; after a place, the risk cites and covers it')
+    .option('--risk <title>', 'record a risk that you found; after a hotspot, the risk cites and covers it')
     .option('--severity <severity>', 'critical, high, medium or low')
     .option('--reason <text>', 'how the risk causes harm')
     .option('--fix <text>', 'what to change')
@@ -87,10 +90,10 @@ export function addAnswer(program: Command, session: Session): void {
     .option('--no-exposure', 'remove the exposure mark')
     .optionsGroup('Close or cover a risk:')
     .option('--fixed', "close a reviewer's risk as fixed")
-    .option('--accept <reason>', "accept a reviewer's risk, an item or a place until --expires")
-    .option('--dismiss <reason>', "settle a place as fine, reject a reviewer's risk, or dismiss a problem or finding")
+    .option('--accept <reason>', "accept a reviewer's risk, an item or a hotspot until --expires")
+    .option('--dismiss <reason>', "settle a hotspot as fine, reject a reviewer's risk, or dismiss a problem or finding")
     .option('--duplicate-of <id>', "reject a reviewer's risk in favour of another, which gains its places")
-    .option('--covered-by <id>', "the reviewer's risk that covers a place, problem or finding")
+    .option('--covered-by <id>', "the reviewer's risk that covers a hotspot, problem or finding")
     .option('--reopen', "discard the outcome of a reviewer's risk")
     .optionsGroup('Conclude the review:')
     .option('--recommendation <text>', 'what you recommend, in a few sentences')

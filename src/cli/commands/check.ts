@@ -81,7 +81,7 @@ export function addCheck(program: Command, session: Session): void {
     .addOption(
       new Option(
         '--show <what>',
-        'also list, comma-separated: unknown (undecided sites), hotspots (questions for a person), risks (recorded in design-review.yml), places (what a branch adds to the review; needs --new-since)',
+        'also list, comma-separated: unknown (undecided sites), hotspots (code for a person to judge), risks (recorded in design-review.yml), places (the hotspots that a branch adds to the review; needs --new-since)',
       ).argParser(parseShow),
     )
     .optionsGroup('Shape the output:')

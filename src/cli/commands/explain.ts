@@ -12,8 +12,8 @@ Examples:
   fallacies explain 4                a guideline of the review
   fallacies explain 4.6              one of its items
   fallacies explain double-payment   a kind of risk
-  fallacies explain expiring-lock    a source of hotspots
-  fallacies explain separate-writes  a kind of place
+  fallacies explain expiring-lock    a kind of hotspot (code for a person to judge)
+  fallacies explain separate-writes  a kind that only the review lists
   fallacies explain ioredis
   fallacies explain @acme/messaging
   fallacies explain --finding src/orders.ts:42
@@ -31,10 +31,7 @@ export function addExplain(program: Command, given: Session): void {
   program
     .command('explain')
     .description('explain a rule, a checklist item, a library, a finding or a file')
-    .argument(
-      '[name]',
-      'a rule, guideline, item, kind of risk or place, hotspot source, package, file or file:line; with --finding, a path to search',
-    )
+    .argument('[name]', 'a rule, guideline, item, kind of risk or hotspot, package, file or file:line; with --finding, a path to search')
     .option('--finding <id>', 'show all evidence for a finding, given its fingerprint or file:line')
     .addOption(new Option('--file <path>', 'show how a file was classified, and every verdict in it').conflicts('finding'))
     .option('--full', "print a rule's whole page, or all versions of a library")

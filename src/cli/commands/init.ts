@@ -7,7 +7,7 @@ import type { Session } from '../session.ts';
 export function addInit(program: Command, session: Session): void {
   program
     .command('init')
-    .description('write design-review.yml, for your answers to the open questions of the review')
+    .description('write design-review.yml, for your answers to the open questions and hotspots of the review')
     .argument('[path]', 'the repository', '.')
     .option('--print', 'print the items that have no answer yet, and write nothing')
     .addOption(contextOption())

@@ -50,7 +50,7 @@ const TOPICS: readonly Topic[] = [
   ...Object.entries<RiskKind>(riskKinds).map(([name, kind]) => ({ name, lines: () => describeRisk(name, kind) })),
   ...Object.entries(SOURCES).map(([name, source]) => ({ name, lines: () => describeHotspot(name, questionsOf(source)) })),
   ...Object.entries(PLACES).map(([name, meaning]) => ({ name, lines: () => describePlace(name as PlaceKind, meaning) })),
-  { name: 'unused-code', lines: () => describeHotspot('unused-code', [`A rule would report this place. ${UNUSED_CODE_QUESTION}`]) },
+  { name: 'unused-code', lines: () => describeHotspot('unused-code', [`A rule would report this code. ${UNUSED_CODE_QUESTION}`]) },
 ];
 
 /** The names to suggest for a misspelt one. */
@@ -115,13 +115,13 @@ function describeRisk(name: string, { consequence, fix, impact, severity, rules 
 function describePlace(kind: PlaceKind, meaning: string): readonly string[] {
   const { guideline, question } = pageQuestions[QUESTION_OF_KIND[kind]];
   return [
-    `${kind}: a kind of place in the design review`,
+    `${kind}: a kind of hotspot in the design review`,
     '',
     meaning,
     `    ${question} (guideline ${guideline})`,
     '',
-    'A place is listed for a person to judge, and never fails a run.',
-    'To list places: fallacies review',
+    'A hotspot is code for a person to judge, and never fails a run.',
+    'To list these hotspots: fallacies review',
     'To answer them: fallacies answer',
   ];
 }
@@ -133,11 +133,11 @@ function questionsOf({ observation, anySubject = 'a call', questions }: SourceDe
 
 function describeHotspot(name: string, questions: readonly string[]): readonly string[] {
   return [
-    `${name}: a source of hotspots`,
+    `${name}: a kind of hotspot`,
     '',
     ...questions,
     '',
-    'A hotspot is a question for a person, and never fails a run. Yes is the safe answer.',
+    'A hotspot is code for a person to judge, and never fails a run. Yes is the safe answer.',
     'To list hotspots: fallacies check --show hotspots',
     'To answer them: fallacies answer',
   ];

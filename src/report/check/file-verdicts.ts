@@ -56,7 +56,7 @@ export function toFileVerdicts(
       ),
     ),
     ...section(
-      'Hotspots: questions for a person, which never fail a run',
+      'Hotspots: code for a person to judge, which never fails a run',
       hotspots
         .filter(isHere)
         .map((one) => row(one, one.source, palette.bold(one.rule), visible(`${one.suppression ? 'suppressed: ' : ''}${one.question}`))),

@@ -25,7 +25,7 @@ export function howToAnswer({ changed }: BranchPlace, id: string): string {
 
 export function placeLines(place: BranchPlace, palette: Palette): readonly string[] {
   return [
-    `${placeText(place.at)}  ${palette.cyan(`${placeLabel(place)} place`)}  guideline ${place.guideline}`,
+    `${placeText(place.at)}  ${palette.cyan(`${placeLabel(place)} hotspot`)}  guideline ${place.guideline}`,
     visible(placeMessage(place)),
     palette.dim(`id ${printedId(place.id)}`),
   ];
@@ -42,7 +42,7 @@ export function placeBlocks(places: readonly BranchPlace[], palette: Palette, wi
   const advice = [...new Set(places.map((place) => howToAnswer(place, 'ID')))].sort().join('\n');
   return [
     ...blocks,
-    `A ${labels} place is a question for a reviewer, and does not fail the run. ${advice}`
+    `A ${labels} hotspot is code for a person to judge, and does not fail the run. ${advice}`
       .split('\n')
       .map((text) => wrap(text, width))
       .join('\n'),

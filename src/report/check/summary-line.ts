@@ -71,8 +71,8 @@ function risksText({ summary: { reviewerRisks: risks = 0 }, reviewerRisks: liste
 function placesText({ places }: CheckReport): string {
   if (places === undefined) return '';
   const reopened = places.filter((place) => place.reopened).length;
-  const added = `; ${count(places.length - reopened, 'new place')} seen in the changed files`;
-  return reopened === 0 ? added : `${added}; ${count(reopened, 'place')} reopened`;
+  const added = `; ${count(places.length - reopened, 'new hotspot')} for the review in the changed files`;
+  return reopened === 0 ? added : `${added}; ${count(reopened, 'hotspot')} reopened`;
 }
 
 function unknownText(unknown: number, shown: boolean): string {

@@ -48,7 +48,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
   else if (unlisted.length > 0 && report.summary.baselined === undefined)
     blocks.push(
-      wrap('These are questions for a reviewer, and do not fail the run:', width),
+      wrap('Hotspots are code for a person to judge, and do not fail the run:', width),
       ...firstHotspots(unlisted).map((one) => hotspotBlock(one, palette, width)),
     );
   blocks.push(...placeBlocks(places, palette, width));
@@ -91,7 +91,7 @@ function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, w
   if (hotspots.length === 0) return ['No open hotspots.'];
   const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
   const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
-  return [...blocks, wrap(`${count(hotspots.length, 'hotspot')}. ${advice}`, width)];
+  return [...blocks, wrap(`${count(hotspots.length, 'hotspot')} (code for a person to judge). ${advice}`, width)];
 }
 
 function hotspotBlock([first, ...others]: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): string {

@@ -51,7 +51,7 @@ export function changeCounts(changes: ReviewChanges): string {
 function placeCounts({ places }: ReviewChanges): string {
   if (places === undefined) return '';
   return [
-    `${count(places.new.length, 'new place')} to review`,
+    `${count(places.new.length, 'new hotspot')} to review`,
     ...ifAny(places.gone.length, 'gone'),
     ...ifAny(places.notCompared.length, 'not compared'),
   ].join(', ');
@@ -158,13 +158,13 @@ function placeTables({ places }: ReviewChanges, markup: Markup): readonly string
   const gone = places.gone.map((one) => ({ cells: [withCodeSpans(oneLine(one.text), markup), code(placeLabel(one.at))] }));
   const rated = places.ratedGuidelines.map((number) => `G${number}`).join(', ');
   const whyNot =
-    'The next places may be old. The earlier review left their files out, or another release made it and git does not have the code that it saw.';
+    'The next hotspots may be old. The earlier review left their files out, or another release made it and git does not have the code that it saw.';
   return [
-    ...limitedTable(markup, ['New place', 'Where', 'Question', 'Id'], places.new.map(row)),
-    ...(rated === '' ? [] : [paragraph(`Check the rating of each guideline that gained a place: ${rated}.`)]),
-    ...limitedTable(markup, ['Place that is gone', 'Where it was'], gone),
+    ...limitedTable(markup, ['New hotspot', 'Where', 'Question', 'Id'], places.new.map(row)),
+    ...(rated === '' ? [] : [paragraph(`Check the rating of each guideline that gained a hotspot: ${rated}.`)]),
+    ...limitedTable(markup, ['Hotspot that is gone', 'Where it was'], gone),
     ...(places.notCompared.length === 0 ? [] : [paragraph(whyNot)]),
-    ...limitedTable(markup, ['Place not compared', 'Where', 'Question', 'Id'], places.notCompared.map(row)),
+    ...limitedTable(markup, ['Hotspot not compared', 'Where', 'Question', 'Id'], places.notCompared.map(row)),
   ];
 }
 

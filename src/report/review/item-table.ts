@@ -72,7 +72,7 @@ function itemPlaces({ id, evidence, hotspots = [] }: ItemReview, { answers = [],
     markup,
     ...listed('breaks', 'Fails'),
     ...listed('accepted', 'Accepted or dismissed'),
-    open.length > 0 && `To check: ${open.join(', ')}`,
+    open.length > 0 && `Hotspots to judge: ${open.join(', ')}`,
     answer && text(`Answered ${answer.answer} by ${authorOf(answer)}`),
     drafts.length > 0 && text(`Draft risks: ${drafts.map((risk) => labelOf('R', risk)).join(', ')}`),
   );

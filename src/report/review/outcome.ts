@@ -35,11 +35,11 @@ export function sinceSentence(review: Review): string {
   const progress = fixed > 0 && `${count(fixed, 'place')} ${fixed === 1 ? 'was' : 'were'} fixed.`;
   const caveat = risksUnknown && 'This outcome does not record which risks were open.';
   const where = review.recordScope?.isPart ? ' in the reviewed paths' : '';
-  if (!hasNews(meeting.since)) return spaced(`No open problem or place${where} is new or reopened since.`, progress, caveat);
+  if (!hasNews(meeting.since)) return spaced(`No open problem or hotspot${where} is new or reopened since.`, progress, caveat);
   const counts = [
     problems.length > 0 && count(problems.length, 'problem'),
     risks.length > 0 && count(risks.length, 'risk'),
-    places.length > 0 && `${count(places.length, 'place')} to check`,
+    places.length > 0 && count(places.length, 'hotspot'),
   ].filter((part) => part !== false);
   return spaced(`Since that meeting, ${new Intl.ListFormat('en-GB').format(counts)} appeared or reopened${where}.`, progress, caveat);
 }

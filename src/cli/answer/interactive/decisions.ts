@@ -50,7 +50,7 @@ export function choicesFor(entry: OpenEntry, hasRisks: boolean): readonly Choice
 export function promptFor({ kind, section, ids, places }: OpenEntry): string {
   const noun = kind === 'hotspot' || kind === 'item' ? 'answer' : 'decision';
   const count = kind === 'risk' && section === 'triage' ? places.length : ids.length;
-  return count > 1 ? `Your ${noun} for all ${count} places` : `Your ${noun}`;
+  return count > 1 ? `Your ${noun} for all ${count} ${section === 'hotspots' ? 'hotspots' : 'places'}` : `Your ${noun}`;
 }
 
 function decisionsFor({ kind, section, places, members = [], change, stored, question }: OpenEntry): readonly Decision[] {

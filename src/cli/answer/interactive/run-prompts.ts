@@ -20,7 +20,7 @@ interface Part {
 
 const PARTS: readonly Part[] = [
   { title: 'Drafts and entries to recheck', kinds: ['draft', 'stale', 'invalid'] },
-  { title: 'Places', kinds: ['hotspot'] },
+  { title: 'Hotspots: code for you to judge', kinds: ['hotspot'] },
   { title: 'Problems and risks to assign or dismiss', kinds: ['risk'] },
   { title: 'Checklist items', kinds: ['item'] },
 ];

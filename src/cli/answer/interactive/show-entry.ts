@@ -8,7 +8,7 @@ const LABELS: Readonly<Record<OpenEntry['kind'], string>> = {
   draft: 'Draft',
   stale: 'Recheck',
   invalid: 'Problem with',
-  hotspot: 'Place',
+  hotspot: 'Hotspot',
   item: 'Item',
   risk: 'Risk',
 };

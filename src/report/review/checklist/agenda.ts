@@ -29,12 +29,12 @@ export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room
     const isJoined = ({ id }: Problem | QuestionPlace): boolean => entry.also.some((other) => other.id === id);
     const joined = [
       ...problems.filter(isJoined).map((other) => joinedProblem(other, markup)),
-      ...places.filter(isJoined).map((place) => spaced(italic('Also to check:'), sentenceAt(place, markup))),
+      ...places.filter(isJoined).map((place) => spaced(italic('Also a hotspot:'), sentenceAt(place, markup))),
     ];
     const problem = problems.find(({ id }) => id === entry.id);
     const content = problem
       ? spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup))
-      : stacked(markup, `${bold(withCodeSpans(entry.title, markup))} (to check).`, sentenceAt(entry, markup));
+      : stacked(markup, `${bold(withCodeSpans(entry.title, markup))} (hotspot: code to judge).`, sentenceAt(entry, markup));
     const own = foldedAfter(problem ? placeItems(problem, markup) : [], room.placesOfFix);
     return { id: anchor, content, ...own, children: (own.children ?? []).toSpliced(1, 0, ...joined.map((line) => ({ content: line }))) };
   });

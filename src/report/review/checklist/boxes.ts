@@ -41,7 +41,7 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
   return spaced(
     signature(rating, markup),
     marks(rating, markup),
-    review.changes?.places?.ratedGuidelines.includes(number) && markup.badge('has new places', 'partial'),
+    review.changes?.places?.ratedGuidelines.includes(number) && markup.badge('has new hotspots', 'partial'),
     contradiction(rating, markup),
     risks && markup.text(`See ${risks}.`),
     ...cells.map((cell, index) => cell && `${markup.italic(`${RATING_COLUMNS[index] ?? ''}:`)} ${cell}`),

@@ -22,7 +22,7 @@ export function dismissalList({ triage = [], hotspotAnswers = [], service }: Rev
         h(
           'p',
           { class: 'form-note' },
-          'Answered when this was only a question. ',
+          'Answered when this was only a hotspot. ',
           h('a', { href: `#place-${answer.fingerprint}` }, 'Change it there.'),
         ),
     ];

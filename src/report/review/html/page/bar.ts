@@ -24,7 +24,7 @@ export function pageTools({ review, form, places }: PageContext): Child {
   const meter = h('progress', { max: ratings.length, value: ratings.filter(Boolean).length, 'aria-label': 'Guidelines rated' });
   return [
     h('span', { class: 'progress' }, h('span', { id: 'meter', 'aria-live': 'polite' }, meterText(ratings)), meter),
-    places.size > 0 && h('button', { type: 'button', id: 'next', class: 'live' }, 'Next place'),
+    places.size > 0 && h('button', { type: 'button', id: 'next', class: 'live' }, 'Next hotspot'),
     form.saveButton(),
   ];
 }

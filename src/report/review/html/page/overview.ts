@@ -41,7 +41,7 @@ export function overview(context: PageContext): Html {
       ? h(
           'section',
           { id: 'start' },
-          sectionHead('Start here', `Then go through the ten guidelines. ${NO_PROOF}`),
+          sectionHead('Start here', `Then go through the ten guidelines. A hotspot is code for you to judge. ${NO_PROOF}`),
           h('ol', { class: 'card agenda' }, agenda),
         )
       : h('p', { class: 'head muted' }, NO_PROOF),

@@ -17,7 +17,7 @@ export function sideSection(attributes: Attributes, [eyebrow, title]: readonly [
 
 /** The style sheet shows the one that matches the state of the element around them. */
 export function placeBadge(): Html {
-  return h('span', { class: 'by-state' }, badge('To check', 'review'), badge('Fine', 'pass'), badge('Risk', 'fail'));
+  return h('span', { class: 'by-state' }, badge('Hotspot', 'review'), badge('Fine', 'pass'), badge('Risk', 'fail'));
 }
 
 /** A heading or a sentence with its buttons, then `body`, then the inputs that the buttons open. */

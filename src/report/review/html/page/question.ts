@@ -20,7 +20,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
   const pointers = [...hosts].map(
     ([problem, id]) => problem && h('p', {}, 'See also ', h('a', { href: `#place-${id}` }, problem.title), '.'),
   );
-  const kind = places.length > 0 ? badge(count(places.length, 'place'), 'review') : badge('Discuss', 'none');
+  const kind = places.length > 0 ? badge(count(places.length, 'hotspot'), 'review') : badge('Discuss', 'none');
   return h(
     'article',
     { class: 'card question', 'data-question': question.id },
@@ -30,7 +30,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
 }
 
 function groupItem({ id, text, open }: OpenGroup, { form, markup, words }: PageContext): Html {
-  const sentence = `${count(open.length, 'place')} ${text}`;
+  const sentence = `${count(open.length, 'hotspot')} ${text}`;
   const locations = h('div', { class: 'cited' }, trusted(groupLocations(open, markup)));
   return h('div', { class: 'item group' }, answerable(h('p', {}, words(sentence)), form.group(id, sentence, open), locations));
 }

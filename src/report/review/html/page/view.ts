@@ -89,7 +89,7 @@ function guidelineSection({ guideline, problems, questions, risks }: Chapter, co
 
 function decisionSection({ review, markup, form }: PageContext): Html {
   const side = [
-    h('p', { class: 'live' }, 'Pick the outcome, and give each action an owner. Places may stay open.'),
+    h('p', { class: 'live' }, 'Pick the outcome, and give each action an owner. Hotspots may stay open.'),
     form.outcome(),
     record(outcomeRecord(review, markup)),
   ];

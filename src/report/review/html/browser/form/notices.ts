@@ -68,7 +68,7 @@ function showLeftovers(): void {
   leftovers.hidden = items.length === 0;
   fill(
     leftovers,
-    create('p', {}, 'You entered this on an earlier page. Its place is gone or has another answer now.'),
+    create('p', {}, 'You entered this on an earlier page. What it answers is gone, or has another answer now.'),
     create('ul', {}, ...items),
   );
 }
