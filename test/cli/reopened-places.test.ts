@@ -70,7 +70,7 @@ describe('check --show places', () => {
       ],
       ['--quiet', 'reopened hotspot'],
       ['--format=compact', `${PAYOUTS}:24: note:`],
-      ['--format=github', 'title=fallacies/reopened-hotspot', '--rechecked'],
+      ['--format=github', 'title=fallacies/reopened-place', '--rechecked'],
       ['--format=markdown', 'Reopened hotspot'],
     ]) {
       const { code, stdout } = await fallacies(root, 'check', ...SHOW, flags);

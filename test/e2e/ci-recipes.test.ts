@@ -91,7 +91,7 @@ describe('the Action', () => {
     write(workspace, 'a.ts', "import cron from 'node-cron';\ncron.schedule('0 7 * * *', () => console.log('up'));\n");
     const { status, log, outputs } = runAction(workspace, { 'show-places': 'true', 'new-since': 'main', 'upload-sarif': 'true' });
     expect([status, outputs]).toEqual([0, expect.stringContaining('sarif=')]);
-    expect(log).toContain('::notice file=a.ts,line=2,title=fallacies/new-hotspot');
+    expect(log).toContain('::notice file=a.ts,line=2,title=fallacies/new-place');
     expect(runAction(workspace, { 'show-places': 'true' })).toMatchObject({
       status: 0,
       log: expect.stringContaining('needs new-since') as string,

@@ -19,7 +19,7 @@ export function toCompact(report: CheckReport, pathPrefix = ''): string {
         text: `${LEVELS[severity]}: ${message} [${rule}, ${severity}]`,
       })),
     ...hotspots.map(({ location: { path, start }, rule, question }) => ({ path, ...start, text: `note: ${question} [${rule}, hotspot]` })),
-    ...places.map((place) => ({ ...place.at, text: `note: ${placeMessage(place)} (id ${printedId(place.id)}) [${place.kind}, hotspot]` })),
+    ...places.map((place) => ({ ...place.at, text: `note: ${placeMessage(place)} (id ${printedId(place.id)}) [${place.kind}, place]` })),
     ...reviewerRisks.map((risk) => ({
       ...shownAt(risk),
       column: 1,

@@ -66,7 +66,7 @@ function riskAnnotation(risk: ListedRisk): string {
 
 function placeAnnotation(place: BranchPlace): string {
   const { path, line } = place.at;
-  const properties = { file: path, line, title: `fallacies/${placeLabel(place)}-hotspot (guideline ${place.guideline})` };
+  const properties = { file: path, line, title: `fallacies/${placeLabel(place)}-place (guideline ${place.guideline})` };
   return command('notice', properties, [`${path}:${line}: ${placeMessage(place)}`, howToAnswer(place, printedId(place.id))]);
 }
 
