@@ -90,7 +90,8 @@ it('takes no call of a renamed peer for new since its outcome or its report', as
   expect(conclusion.meeting.since.fixed).toBe(1);
   expect(conclusion.meeting.since.risks).toBeUndefined();
   expect(changes.new.filter(({ rule }) => rule === 'require-timeout')).toMatchObject([localCall]);
-  expect(changes).toMatchObject({ newDependencies: [], reviewers: { new: [], closed: [], recheck: [] } });
+  expect(changes.newDependencies).toBeUndefined();
+  expect(changes.reviewers).toMatchObject({ new: [], closed: [], recheck: [] });
 });
 
 it("merges its report with one of today's", async () => {

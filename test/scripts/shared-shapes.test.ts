@@ -9,7 +9,7 @@ const SOURCE = `const text = 'é😀 { ...old, a: 1 }';
 const { a, ...rest } = old;
 let copy;
 ({ ...copy } = old);
-print([text, a, rest, copy, { ...old }, { z: 1, ...old }, { ...{ ...old, c: 3 }, a: { ...rest, get d() { return this.b; } } }]);`;
+print([text, a, rest, copy, { ...old }, { z: 1, ...old }, { ...Object.freeze({ ...old, c: 3 }), a: { ...rest, get d() { return this.b; } } }]);`;
 
 function outputOf(code: string) {
   let printed = '';
