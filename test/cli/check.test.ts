@@ -15,7 +15,8 @@ describe('the request that check sends to the engine', () => {
   it('defaults to server code in the whole enclosing repository, with no preset override', async () => {
     const root = scratch(repository);
     const { asked } = await runCli(['check'], { cwd: path.join(root, 'src') });
-    expect(asked).toEqual({ root, paths: [], contexts: ['server'], hotspots: true, onProgress: expect.any(Function) as unknown });
+    const callback: unknown = expect.any(Function);
+    expect(asked).toEqual({ root, paths: [], contexts: ['server'], hotspots: true, onProgress: callback, onActivity: callback });
   });
 
   it('has the paths, contexts, preset, rules and workers from the arguments', async () => {

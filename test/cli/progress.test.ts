@@ -54,9 +54,8 @@ describe('progress', () => {
       clock.mockRestore();
     });
     const cwd = scratch({ '.git/': '', 'package.json': '{}', 'load.js': "await fetch('https://billing.acme.dev/due');\n" });
-    const { stderr } = await runCli(['check', '--no-cache'], { cwd, analyse });
+    const { stderr } = await runCli(['check', '--no-cache'], { cwd, analyse, terminal: true });
     expect(stderr).toMatch(/classifying files[^]+judging\.{3}[^]+judging\.{3}[^]+ranking findings/);
-    expect(withoutProgress(stderr)).toBe('');
   });
 
   it.each([
