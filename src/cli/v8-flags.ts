@@ -6,10 +6,18 @@ const INTERRUPT_BUDGET = 400_000;
 const INLINING_BUDGET = 150;
 
 /**
+ * Live examples of the evaluator's `Ref`, whose `id` is no number. Without them, one id from an array of doubles makes V8 replace the
+ * hidden class of all such objects, and from then on it converts millions of new ones, each on its first use.
+ */
+const refShapes: object[] = [];
+
+/**
  * Tunes V8 for a large program that runs once, for seconds. With its defaults, V8 11 (Node 20) spends as long optimising as
  * the check takes; later versions have an intermediate tier and no such flag. Only the command line calls this, as it owns its process.
  */
 export function tuneV8(): void {
+  const ref = { unit: undefined, id: undefined };
+  refShapes.push(ref, { unit: undefined, id: undefined, frame: undefined }, { ...ref, frame: undefined });
   try {
     setFlagsFromString('--no-flush-bytecode');
     if (process.versions.v8.startsWith('11.')) {
