@@ -18,14 +18,14 @@ function check(cwd: string, env = {}) {
 }
 
 it('leaves out a file that the heap cannot hold, and judges it in the next run with a larger heap', () => {
-  const cwd = repository(130_000);
+  const cwd = repository(200_000);
   const warning = { path: 'rows.ts', message: expect.stringMatching(/^left out: .*heap of 150 MiB.*--max-old-space-size/) as string };
   expect(check(cwd, SMALL)).toEqual({ code: 2, paths: ['main.ts'], warnings: [warning] });
   expect(check(cwd)).toEqual({ code: 1, paths: ['main.ts', 'rows.ts'], warnings: [] });
 });
 
 it('makes such a file a blind spot of the review', () => {
-  const { stdout } = runDist(['review', '--json', '--no-cache'], { cwd: repository(130_000), env: SMALL });
+  const { stdout } = runDist(['review', '--json', '--no-cache'], { cwd: repository(200_000), env: SMALL });
   expect(JSON.stringify((JSON.parse(stdout) as Review).blindSpots)).toContain('rows.ts');
 });
 
