@@ -1,6 +1,6 @@
 /** Lets one process compute a result while others wait for it. The lock only saves work, so any failure of it means "go ahead". */
 import { randomUUID } from 'node:crypto';
-import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { orUndefined } from './store.ts';
@@ -65,8 +65,9 @@ export class AnalysisLock {
     return undefined;
   }
 
+  /** A lock that is taken between the read and the removal is lost. `rmSync` would widen that gap, as it loads a module first. */
   #removeIfOwnedBy(owner: string): void {
-    if (this.#read() === owner) orUndefined(() => rmSync(this.#file));
+    if (this.#read() === owner) orUndefined(() => unlinkSync(this.#file));
   }
 
   #read(): string | undefined {
