@@ -14,6 +14,7 @@ import {
 } from '../../link/heuristics/index.ts';
 import { ALIAS, argumentIds, contains, isBefore, literalProperties, operands } from '../../link/ir/index.ts';
 import type { EventWrite } from '../../link/program-facts.ts';
+import { defineQuery } from '../../link/query/index.ts';
 import { fieldsOf, refKeys, stringOf, textOf, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { awaitsUnresolved, callsRunNow } from '../../models/calls/index.ts';
 import {
@@ -168,7 +169,7 @@ function doubtBefore(program: Program, { calls, effects, tests }: Preceding, ori
   // `next(row.status, status)` may keep the stored status.
   const deciding = [...tests, ...callsAmong(origins).flatMap(argumentsAt)];
   const tested = distinct(distinct(deciding).flatMap((test) => originsOf(program, [test])));
-  if (tested.some((ref) => comparesTimes(program, ref))) return 'an earlier comparison may reject older events';
+  if (tested.some((ref) => sharedComparesTimes(program, ref))) return 'an earlier comparison may reject older events';
   if (tested.some((ref) => isProgress(fieldOf(ref)) && isStored(program, ref)))
     return 'a test of the stored status may reject older events';
   const getsTime = (effect: SideEffect): boolean =>
@@ -198,6 +199,11 @@ function distinct(refs: readonly Ref[]): readonly Ref[] {
 function hasTime(program: Program, refs: readonly Ref[]): boolean {
   return originsOf(program, refs).some((ref) => ORDERING_FIELD.test(fieldOf(ref)));
 }
+
+const sharedComparesTimes = defineQuery(comparesTimes, {
+  key: (_program, { frame, unit }) => frame ?? unit,
+  variant: (_program, { id }) => id,
+});
 
 /** `a < b`, `a - b` or `isAfter(a, b)` of a time and another, or of a time and something stored. The age of a signature is neither. */
 function comparesTimes(program: Program, ref: Ref): boolean {

@@ -13,8 +13,10 @@ const HOLDERS: Edges = [...ALIAS, 'member', 'element', 'rest', 'receiver'];
 
 /** The values and what they are computed from, through helpers and their parameters. The keys of an awaited lookup are left out. */
 export function originsOf(program: Program, starts: readonly Ref[], edges = PARTS): readonly Ref[] {
-  return search(starts, { next: (ref) => directOrigins(program, ref, edges), key: refKeys(), maxNodes: 'summaries.sideEffectCalls' })
-    .visited;
+  const next = (ref: Ref): readonly Ref[] => directOrigins(program, ref, edges);
+  const { visited } = search(starts, { next, key: refKeys(), maxNodes: 'summaries.sideEffectCalls' });
+  program.effort.step(visited.length);
+  return visited;
 }
 
 /** Every write of a handler asks about the same values. */
