@@ -72,6 +72,16 @@ describe('an edit that would add a blocking finding', () => {
     expect([edited, check.code]).toEqual([['catalog.ts', 'y.ts'], 0]);
   });
 
+  it('is left out many times over, and the harmless edit beside each is made', async () => {
+    const names = Array.from({ length: 8 }, (_, at) => `late${at}`);
+    const timed = (name: string) => `${request(name)}${request(`free${name}`)}
+      import pTimeout from 'p-timeout';\nexport const list = () => pTimeout(${name}(), { milliseconds: 10000 });`;
+    const { text, check } = await fix(Object.fromEntries(names.map((name) => [`${name}.ts`, timed(name)])), '--unsafe');
+    expect(text.match(/would add a medium finding of no-timeout-inversion/g)).toHaveLength(8);
+    expect(text.match(/fixed late/g)).toHaveLength(8);
+    expect(check.code).toBe(0);
+  });
+
   it('is made once the lock is long enough', async () => {
     expect((await fix({ 'job.ts': lockedJob(120) }, '--unsafe')).edited).toContain('catalog.ts');
   });

@@ -1,7 +1,7 @@
 /** Applies suggestions in memory and keeps those that a new analysis confirms. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { Analysis } from '../../engine/result.ts';
-import { firstEditThatAddsFinding } from './added-findings.ts';
+import { editsThatAddFindings } from './added-findings.ts';
 import { applyReplacements } from './apply.ts';
 import { Batch, editOf, startTogether } from './batch.ts';
 import type { SourceFiles } from './source-files.ts';
@@ -83,8 +83,9 @@ function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): FixPlan {
 
   const findingsWith = (edits: Batch): readonly Finding[] =>
     analyseAll(edits === batch ? texts : applyBatch(plan, edits, files).texts).findings;
-  const harm = firstEditThatAddsFinding(batch, analyseAll(plan.texts).findings, findingsWith);
-  if (harm !== undefined) return reject(plan, batch.findings.slice(harm.index, harm.index + 1), () => describeAdded(harm.added));
+  const harmful = editsThatAddFindings(batch, analyseAll(plan.texts).findings, findingsWith);
+  const reasons = new Map([...harmful].map(([edit, added]) => [edit, describeAdded(added)]));
+  if (reasons.size > 0) return reject(plan, batch.findings, (finding) => reasons.get(finding));
 
   const cleared = candidatesOf(plan).filter((finding) => whyNotCleared(finding, batch, after) === undefined);
   const remaining = unsuppressed(after).map((finding) => {
