@@ -29,15 +29,20 @@ export function withCeiling<T extends Advice>(advice: T, ceiling: RequestCeiling
   const timed = (option: NewOption): NewOption =>
     option.value.kind === 'timeout' ? { ...option, value: { ...option.value, advisedMs: ms } } : option;
   const changes = advice.changes?.map((change) => ({ ...change, options: change.options.map(timed) }));
-  const note = within && noteOn(within);
+  const note = within && noteOn(within, ms);
   const limited = note && { notes: [...(advice.notes ?? []), note], ...editWithin(note, changes) };
   return { ...advice, fix: withDuration(advice.fix, ms), changes, ...limited };
 }
 
-function noteOn(within: NonNullable<RequestCeiling['within']>): Note {
+function noteOn(within: NonNullable<RequestCeiling['within']>, timeoutMs: number): Note {
   if (within === 'unknown')
     return { tag: 'unknown limit', text: "This Lambda function's time limit is unknown, so check that the timeout is below it." };
   const { kind, ms, location } = within;
   const tag = `${duration(ms)} ${kind}`;
-  return { tag, text: `It runs within the ${tag} at ${location.path}:${location.start.line}. If healthy calls need longer, raise both.` };
+  const limit = `the ${tag} at ${location.path}:${location.start.line}`;
+  if (timeoutMs < ms) return { tag, text: `It runs within ${limit}. If healthy calls need longer, raise both.` };
+  return {
+    tag,
+    text: `Some callers run it within ${limit}, which ends first. Raise that limit, or give them a call with a shorter timeout.`,
+  };
 }

@@ -43,7 +43,21 @@ it.each([
 });
 
 it.each([LOAD, CLIENT])('does not cut the other callers of a helper to fit one lease: %#', async (load) => {
-  expect((await service(locked(2, 'await load();') + route('await load();'), load)).findings[0]?.fix).toContain('timeout: 5000`');
+  const [finding] = (await service(locked(2, 'await load();') + route('await load();'), load)).findings;
+  expect(finding.fix).toContain('timeout: 5000`');
+  expect(finding.message).toMatch(/Some callers run it within the 2 s lock .* which ends first/);
+});
+
+it.each([
+  ['a longer limit', route('await load();', "timeout('10s'),"), ''],
+  [
+    'a call of its own',
+    route('await quick();', "timeout('3s'),"),
+    "const quick = () => axios.get('https://stock.acme.dev/levels', { timeout: 2400 });",
+  ],
+])('is content if the caller with a short limit gets %s', async (_, limited, helper) => {
+  const { root } = await service(helper + limited + route('await load();'), LOAD.replace("levels'", "levels', { timeout: 5000 }"));
+  expect((await fallacies(root, 'check', '--rule', 'require-timeout', '--rule', 'no-timeout-inversion')).code).toBe(0);
 });
 
 it.each([2000, 5000, 60_000])('writes a suggestedTimeout of %i, even under a lease', async (suggestedTimeout) => {
