@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { readCases } from '../support/cases.ts';
+import { judgedBy } from '../support/outcome.ts';
 import { edges, failures, itemOf, reviewOf, route, server } from './support.ts';
 
 const cases = readCases(path.resolve(import.meta.dirname, '../../fixtures/cases'));
@@ -91,6 +92,8 @@ it.each([
   ['', 'stub.count({}).pipe(takeUntil(timer(900)))', 0],
   ['', 'race(stub.count({}), timer(900))', 0],
   ['', 'stub.count({}).pipe(map(String))', 1],
+  ['', 'stub.watchOrders({})', 0],
+  ['', 'stub.getWatchlist({})', 1],
 ])('judges a stub with channel options { %s } in %s', async (channel, reply, count) => {
   const code = `import { ClientGrpcProxy } from '@nestjs/microservices';
     import { firstValueFrom, map, pipe, race, takeUntil, timeout, timer } from 'rxjs';
@@ -103,9 +106,41 @@ it.each([
 it.each([
   ['on: { proxyReq: (sent) => sent.setTimeout(900, () => sent.destroy()) }', 0],
   ["on: { proxyReq: (sent) => sent.setHeader('via', 'web') }", 1],
+  ['on: { proxyReq: (sent) => limit(sent) }', 0],
+  ['on: { proxyReq: (sent) => sign(sent) }', 1],
+  ['plugins: [limit]', 0],
+  ["target: process.env.STOCK_URL || 'ws://stock', ws: true", 0],
+  ['ws: true', 1],
+  ["headers: { accept: 'text/event-stream' }", 0],
+  ["headers: { via: 'upstream' }", 1],
   ["agent: new (require('agentkeepalive'))({ timeout: 900 })", 0],
   ["agent: new (require('node:http').Agent)({ keepAlive: true })", 1],
 ])('judges a proxy with %s', async (option, count) => {
-  const code = `app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, ${option} }));`;
+  const code = `function limit(sent) { sent.setTimeout(900, () => sent.destroy()); }
+    function sign(sent) { if (!sent.setHeader('via', 'web')) sign(sent); }
+    app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, ${option} }));`;
+  expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
+});
+
+it.each([
+  ["createProxyMiddleware({ target: 'http://127.0.0.1:9000' })", 'low'],
+  ["proxy('localhost:9000')", 'low'],
+  ["proxy('localhost.acme.dev')", 'high'],
+  ["createProxyMiddleware({ target: process.env.STOCK_URL || 'http://localhost:9000' })", 'high'],
+  ["createProxyMiddleware({ target: 'http://localhost:9000', router: { '/b': 'http://stock' } })", 'high'],
+])('rates the missing timeout of %s as %s', async (made, severity) => {
+  const code = `import { createProxyMiddleware } from 'http-proxy-middleware'; import proxy from 'express-http-proxy'; app.use(${made});`;
+  const { findings } = await judgedBy('require-timeout', server('web', code));
+  expect(findings.map((finding) => finding.severity)).toEqual([severity]);
+});
+
+it.each([
+  ['Promise.race([firstValueFrom(reply), new Promise((_, fail) => setTimeout(fail, 900))])', 0],
+  ['Promise.all([firstValueFrom(reply), new Promise((done) => setTimeout(done, 900))])', 1],
+])('judges a stub whose helper returns %s', async (wait, count) => {
+  const code = `import { ClientGrpcProxy } from '@nestjs/microservices'; import { firstValueFrom } from 'rxjs';
+    const stub = new ClientGrpcProxy({ url: process.env.STOCK_URL }).getService('Stock');
+    const answer = (reply) => ${wait};
+    app.get('/left', () => answer(stub.count({})));`;
   expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
 });

@@ -68,3 +68,15 @@ it.each([
   const requests = configs.map((config) => `this.read('https://a.example.com/rates', ${config})`);
   expect(await messagesOn(service(imported, requests))).toHaveLength(count);
 });
+
+describe.each(['HttpModule', 'HttpModule.register({})'])('with [%s], a provider', (imported) => {
+  it.each([
+    ['defaults.timeout = 5000', 0],
+    ['defaults.timeout = 0', 1],
+    ['defaults.maxRedirects = 5000', 1],
+    ['interceptors.request.use((config) => { config.timeout = 5000; return config; })', 0],
+  ])('that sets axiosRef.%s has %i findings', async (setting, count) => {
+    const requests = [`(this.http.axiosRef.${setting})`, "this.read('https://a.example.com/rates')"];
+    expect(await messagesOn(service(imported, requests))).toHaveLength(count);
+  });
+});

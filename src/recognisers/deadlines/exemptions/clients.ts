@@ -9,7 +9,7 @@ import { areMethodsReplaced, fileSetsSessionTimeout, isTimeoutAddedToOptions, se
 import { readsTimeoutFromSettings } from '../wrappers/configuration-setters.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { isDevelopmentSubstitute } from './development-clients.ts';
-import { mayLimitProxiedRequest } from './proxy-hooks.ts';
+import { mayLimitProxiedRequest, mayProxyStream } from './proxies.ts';
 import { isRacedByCallers, racedByCallers } from './raced-by-callers.ts';
 import { givenUnlistedOption, hasUnlistedOption } from './unlisted-options.ts';
 import { isUnusedFallback, unreachedByCallers } from './unreached-calls.ts';
@@ -25,6 +25,7 @@ export function clientExemption(program: Program, client: Client, facts: Deadlin
   if (client.value.library.category === 'database' && fileSetsSessionTimeout(creation.unit)) return setIndirectly;
   if (areMethodsReplaced(creation, uses) || readsTimeoutFromSettings(program, client)) return setIndirectly;
   if (mayLimitProxiedRequest(program, client)) return givenUnlistedOption;
+  if (mayProxyStream(program, client)) return { kind: 'unknown', reason: 'it may forward a stream' };
   if (hasPingWatchdog(program, creation)) return { kind: 'unknown', reason: 'a watchdog cuts its connection when a ping is late' };
   if (isDevelopmentSubstitute(program, client, uses))
     return { kind: 'unknown', reason: "it replaces another client on a developer's machine" };

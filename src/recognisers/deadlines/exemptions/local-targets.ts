@@ -1,8 +1,19 @@
 /** Recognises requests that do not cross the network: those to a loopback address, and those for a bundled file. */
 import type { RemoteCallOperation } from '../../../catalog/schema.ts';
-import { argument, argumentRef, knownPrefix, optionAt, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import {
+  argument,
+  argumentRef,
+  creationOptions,
+  knownPrefix,
+  optionAt,
+  possibleValuesOf,
+  type CallRef,
+  type Program,
+} from '../../../link/values/index.ts';
+import { memberRef } from '../../../models/side-effects/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
-import { hostIsSetting } from '../model/settings.ts';
+import type { Client } from '../model/client.ts';
+import { hostIsSetting, readsSetting } from '../model/settings.ts';
 
 const LOOPBACK = /^(?:http|ws)s?:\/\/(localhost|127\.\d{1,3}\.\d{1,3}\.\d{1,3}|\[::1\])([:/]|$)/i;
 
@@ -26,6 +37,17 @@ export function isLoopbackAt(program: Program, ref: CallRef, position: number): 
     .flatMap((one) => (one.is === 'object' ? possibleValuesOf(optionAt(program, one, 'url')) : [one]))
     .every((url) => LOOPBACK.test(knownPrefix(program, url)));
   return isLocal && !hostIsSetting(program, ref, position);
+}
+
+/** `createProxyMiddleware({ target: 'http://localhost:9000' })`, `proxy('localhost:9000')`. A `router` may override the target. */
+export function forwardsToLoopback(program: Program, { creation, operation }: Client): boolean {
+  const place = operation.is === 'client' ? operation.forwardsTo : undefined;
+  if (place === undefined) return false;
+  const option = (name: string) => memberRef(program, creationOptions(program, creation), (key) => key === name);
+  const target = 'option' in place ? option(place.option) : argumentRef(creation, place.argument);
+  if (typeof target !== 'object' || option('router') !== undefined || readsSetting(program, target)) return false;
+  const starts = possibleValuesOf(program.evaluate(target)).map((url) => knownPrefix(program, url));
+  return starts.every((start) => LOOPBACK.test(start) || LOOPBACK.test(`http://${start}`));
 }
 
 /** `fetch(new URL('./font.ttf', import.meta.url))`. Any path without a scheme counts, including a bundler's alias. */

@@ -1,5 +1,5 @@
 /** Builds a client site for each `imports: [HttpModule]`. Its uses are the requests of the classes that can inject the client. */
-import type { ClientOperation, LibraryFacts } from '../../../catalog/schema.ts';
+import type { ClientOperation, DeadlineFacts, LibraryFacts } from '../../../catalog/schema.ts';
 import { allUnits, callsTo, unitsInScope } from '../../../link/callgraph/index.ts';
 import { classAround, groupBy, locate, type FileUnit } from '../../../link/ir/index.ts';
 import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
@@ -11,7 +11,9 @@ import type { ResendLookup } from '../advice/resent-writes.ts';
 import { deadlineFromUses, perCallTimeout, type PerCallTimeout } from '../clients/per-call-timeouts.ts';
 import { deadlineFacts, isRemote, type RemoteCallee } from '../model/callees.ts';
 import { defaultDeadline } from '../model/deadline.ts';
+import { strongest } from '../model/outcome.ts';
 import { filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
+import { defaultsOutcomes } from '../options/defaults.ts';
 import { withCallerTimeouts } from '../wrappers/judged-at-callers.ts';
 import { clientModulesIn, moduleImportsIn, providedKind, type ModuleImport } from './modules.ts';
 import { instantiatedBy, metadataList } from './providers.ts';
@@ -25,7 +27,11 @@ export function moduleImportSites(program: Program, unit: FileUnit, resendingOf:
     if (facts === undefined || usage === undefined) return [];
     const { uses, unknownDeadline } = usage;
     const injected = uses.map(({ ref }) => ref);
-    const deadline = unknownDeadline ?? deadlineFromRequests(program, operation, uses) ?? defaultDeadline(facts);
+    const deadline =
+      unknownDeadline ??
+      deadlineFromRequests(program, operation, uses) ??
+      deadlineFromDefaults(program, facts, injected) ??
+      defaultDeadline(facts);
     // The import is no call, so a request stands in for it.
     const ref = injected[0] && { ...injected[0], injected };
     const advice = withoutEdit(ref ? adviceAt(program, facts, ref) : facts);
@@ -89,6 +95,14 @@ export function injectedRequests(program: Program, unit: FileUnit, [start]: Modu
 
 function deadlineFromRequests(program: Program, operation: ClientOperation, uses: readonly InjectedUse[]): Deadline | undefined {
   return deadlineFromUses(withCallerTimeouts(program, withTimeouts(program, operation, uses)));
+}
+
+/** A provider may set a default or an interceptor on the injected client. Whether that runs before each request is not known. */
+export function deadlineFromDefaults(program: Program, facts: DeadlineFacts, requests: readonly CallRef[]): Deadline | undefined {
+  const receiversOf = (ref: CallRef): readonly LibraryValue[] => callees(program, ref).flatMap((to) => (isRemote(to) ? (to.on ?? []) : []));
+  const { kind } = strongest(requests.flatMap((ref) => receiversOf(ref).flatMap((on) => defaultsOutcomes(program, on, facts, ref))));
+  const maySetTimeout = kind === 'set' || kind === 'unknown' || kind === 'parameter';
+  return maySetTimeout ? { kind: 'unknown', reason: 'a provider may set a timeout on the injected client' } : undefined;
 }
 
 function withTimeouts(program: Program, { deadline }: ClientOperation, uses: readonly InjectedUse[]): readonly Request[] {

@@ -14,14 +14,16 @@ import { clientOutcome } from '../clients/client-outcome.ts';
 import { usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
+import { forwardsToLoopback } from '../exemptions/local-targets.ts';
 import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { verifiesSignatures } from '../exemptions/unused-clients.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
 import { toDeadline } from '../model/deadline.ts';
+import type { Advised } from '../model/hazard.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
-import { injectedRequests } from '../nest/sites.ts';
+import { deadlineFromDefaults, injectedRequests } from '../nest/sites.ts';
 import { urlEvidenceOf } from '../options/connection-url.ts';
 import { commonCauseAt } from '../wrappers/common-cause.ts';
 import { absentIfCallersOmit, absentIfOptionsUnsupplied } from '../wrappers/omitted-options.ts';
@@ -44,9 +46,10 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   // A module has the cautions of its plain import, however it is registered.
   const listed = callee.library.kinds[callee.on?.kind ?? '']?.listed;
   const ofModule = listed && deadlineFacts(callee.library, listed);
-  const advised = ofModule ? { ...ref, injected: injectedRequests(program, ref.unit, ref.call.span) } : ref;
+  const advised: Advised = ofModule ? { ...ref, injected: injectedRequests(program, ref.unit, ref.call.span) } : ref;
   const remedy = remedyFor(program, facts, advised, operation.options);
-  const deadline = clientDeadline(program, client, facts, uses);
+  const own = clientDeadline(program, client, facts, uses);
+  const deadline = (ofModule && own.kind === 'none' ? deadlineFromDefaults(program, ofModule, advised.injected ?? []) : undefined) ?? own;
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
   const site: DeadlineSite = {
     ...SITE_DEFAULTS,
@@ -111,7 +114,10 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, use))) {
     return { kind: 'set', coverage: 'attempt', how: 'every known call has its own timeout' };
   }
-  return deadline.kind === 'none' ? (clientExemption(program, client, facts, uses) ?? deadline) : deadline;
+  if (deadline.kind !== 'none') return deadline;
+  return (
+    clientExemption(program, client, facts, uses) ?? { ...deadline, ...(forwardsToLoopback(program, client) && { isSameMachine: true }) }
+  );
 }
 
 /** Some timeouts cover only the methods in `bounds`. Any call with such a name counts, since its receiver may be unresolved. */
