@@ -3,9 +3,17 @@ import type { PeerCall } from '../recognisers/index.ts';
 import { lineOf } from './line.ts';
 import type { Connection, Line, ServiceModel } from './model.ts';
 
-/** It asks for a health path, or only health routes make it. */
+/** `/users/` before a value that is known only at run time. A host is no such segment. */
+const BEFORE_PARAMETER = /(?<![/:])\/[\w-]+\/$/;
+
+const namesRecord = ({ address }: PeerCall): boolean =>
+  address.some((part, at) => part.kind === 'text' && BEFORE_PARAMETER.test(part.text) && address[at + 1]?.kind === 'unresolved');
+
+/** It asks for a health path, or only health routes make it. A request for one record from `/status` is no probe. */
 export function isProbe(call: PeerCall, entries: ServiceModel['entries']): boolean {
   const from = entries.filter(({ reaches }) => reaches.has(call));
+  const isFromHealthPaths = from.length > 0 && from.every(({ hasHealthPath }) => hasHealthPath);
+  if (call.category === 'http' && namesRecord(call) && !isFromHealthPaths) return false;
   return call.asksForHealth ?? (from.length > 0 && from.every(({ isHealthRoute }) => isHealthRoute));
 }
 

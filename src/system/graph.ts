@@ -1,7 +1,7 @@
 /** Synchronous calls between services: their routes, and how a failure spreads along them. */
 import { isSameEntry } from './entry-points.ts';
 import type { Connection, DependencyModel, EntryModel, Hop, ServiceModel, ServiceRequest } from './model.ts';
-import { routesCalled } from './routes.ts';
+import { isAmbiguous, routesCalled } from './routes.ts';
 
 function isBetweenServices({ peer, kind, inferred }: Connection): boolean {
   return peer.kind === 'service' && kind === 'sync' && inferred !== true;
@@ -16,8 +16,8 @@ export function requestsOf(connections: readonly Connection[], services: readonl
       .filter(({ role }) => role === 'call')
       .map((call) => {
         const waiters = from.entries.filter(({ waitsFor }) => waitsFor.has(call));
-        const routes = [undefined, ...waiters].flatMap((entry) => routesCalled(call, entry, from.environment, to.entries) ?? []);
-        return { from, to, call, routes: [...new Set(routes)] };
+        const routes = [...new Set([undefined, ...waiters].flatMap((entry) => routesCalled(call, entry, from, to.entries) ?? []))];
+        return { from, to, call, routes: isAmbiguous(call, routes) ? [] : routes };
       });
   });
 }

@@ -4,7 +4,7 @@ import type { PeerCall, Topology } from '../recognisers/index.ts';
 import { callsAt, originOf, type Join } from './joins/join.ts';
 import { isSameSpan } from './line.ts';
 import type { DependencyModel, EntryModel, Hop, ServiceModel } from './model.ts';
-import { likelyRoutes, middlewareBefore, routesCalled } from './routes.ts';
+import { isAmbiguous, likelyRoutes, middlewareBefore, routesCalled } from './routes.ts';
 
 /** `origin` is the code that supplies the path or pattern, which may be a caller of the wrapper around `call`. */
 interface Sending {
@@ -32,9 +32,10 @@ export function hopsOf(
         const address = call?.byCaller?.find((one) => one.origin === origin)?.address ?? call?.address ?? [];
         const known = join?.handlers
           ? entries.filter(({ location }) => join.handlers?.some((at) => isSameSpan(at, location)))
-          : call && routesCalled({ ...call, address }, entry, from.environment, entries);
+          : call && routesCalled({ ...call, address }, entry, from, entries);
         const routes = known ?? likelyRoutes(entry, isFront, entries);
-        const hop = { edge, call, origin, entry, routes, inferred: join !== undefined || (known === undefined && routes.length > 0) };
+        const isGuess = known === undefined ? routes.length > 0 : call !== undefined && isAmbiguous(call, known);
+        const hop = { edge, call, origin, entry, routes, inferred: join !== undefined || isGuess };
         const middleware = middlewareBefore(routes, entries);
         return middleware.length > 0 ? [hop, { ...hop, routes: middleware, inferred: true }] : [hop];
       }),

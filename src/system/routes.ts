@@ -2,7 +2,7 @@
 import type { GatewayRoute, MeshRoute } from '../deployment/index.ts';
 import type { PeerCall } from '../recognisers/index.ts';
 import { GAP, resolveEndpoint } from './endpoints.ts';
-import type { EntryModel, Environment } from './model.ts';
+import type { EntryModel, ServiceModel } from './model.ts';
 
 function segmentsOf(path: string): readonly string[] {
   return path.split('/').filter((segment) => segment !== '');
@@ -20,15 +20,21 @@ export function routesServing(path: string, entries: readonly EntryModel[]): rea
   return scored.filter(({ score }) => score === best).map(({ entry }) => entry);
 }
 
+const isRpc = ({ category, transport }: PeerCall): boolean => category === 'rpc' || transport !== undefined;
+
+/** An RPC is matched by its method alone, which several services of one process may have. */
+export const isAmbiguous = (call: PeerCall, routes: readonly EntryModel[]): boolean => isRpc(call) && routes.length > 1;
+
 /** The handlers among `entries` that a call reaches while `caller` waits for it. Undefined if its path or method does not tell. */
 export function routesCalled(
   call: PeerCall,
   caller: EntryModel | undefined,
-  environment: Environment,
+  { environment, entries: ownEntries }: Pick<ServiceModel, 'environment' | 'entries'>,
   entries: readonly EntryModel[],
 ): readonly EntryModel[] | undefined {
   const served = entries.filter((entry) => entry.by === 'request' && mayAccept(entry, call));
-  if (call.category === 'rpc' || call.transport) return firstFilled(served.filter((entry) => isMethodCalled(entry, call)));
+  if (isRpc(call)) return firstFilled(served.filter((entry) => isMethodCalled(entry, call)));
+  if (call.rewritesPath) return undefined;
   const { path } = resolveEndpoint(call.address, environment);
   const prefix = path.replace(new RegExp(`${GAP}+$`), '');
   const isOpen = prefix !== path;
@@ -37,8 +43,11 @@ export function routesCalled(
   const incoming = caller?.paths.map((own) => `${prefix}/${own}`) ?? [];
   const matched = call.isForwarded ? [] : routesServing(path, served);
   const hasPrefix = segmentsOf(prefix).length > 0;
-  if (isOpen && caller && (call.isForwarded ?? isMount(caller)))
-    return firstFilled(below(incoming), prefix.endsWith('/') ? matched : [], below(hasPrefix ? [prefix] : []));
+  if (isOpen && caller && (call.isForwarded ?? isMount(caller))) {
+    const taken = below(proxiedFirst(caller, ownEntries).map((own) => `${prefix}/${own}`));
+    const reached = firstFilled(prefix.endsWith('/') ? matched : [], below(incoming), below(hasPrefix ? [prefix] : []));
+    return reached?.filter((route) => !taken.includes(route));
+  }
   if (call.address.some((part) => part.kind === 'unresolved' && part.isIncomingPath === true)) {
     const sameMethod = served.filter((entry) => mayAccept(entry, { ...call, method: call.method ?? methodOf(caller?.name ?? '') }));
     return firstFilled(incoming.flatMap((own) => routesServing(own, sameMethod)));
@@ -49,6 +58,13 @@ export function routesCalled(
   const found = firstFilled(beforeQuery, matched, mounts);
   // A route that passes on its own path is taken to pass on its method too.
   return namesakesOf(caller, found ?? []) ?? found ?? (hasPrefix && !call.isForwarded ? [] : undefined);
+}
+
+/** The paths below a mount that never reach it, because its file mounts a proxy on them first. */
+function proxiedFirst({ location: at, paths }: EntryModel, entries: readonly EntryModel[]): readonly string[] {
+  const earlier = entries.filter(({ location }) => location.path === at.path && location.start.offset < at.start.offset);
+  const proxies = earlier.filter((entry) => isMount(entry) && [...entry.waitsFor].some(({ isForwarded }) => isForwarded));
+  return proxies.flatMap((proxy) => proxy.paths).filter((path) => paths.some((own) => isBelow(path, own) && !isBelow(own, path)));
 }
 
 /** Where the path is unknown: the caller's own route, or else any, if the caller is a mount or its service faces the outside. */
@@ -88,8 +104,8 @@ function mayAccept({ name, otherNames }: EntryModel, { effect, method }: PeerCal
 function isMethodCalled({ name, handlerName = name, paths }: EntryModel, { callee }: PeerCall): boolean {
   const lastWord = (text: string): string | undefined => text.toLowerCase().split(/[ .]/).at(-1);
   // The path of a NestJS gRPC handler is made of the names of its controller and service.
-  const isRpc = paths.length === 0 || name.startsWith('Grpc');
-  return isRpc && [name, handlerName].map(lastWord).includes(lastWord(callee));
+  const isRpcHandler = paths.length === 0 || name.startsWith('Grpc');
+  return isRpcHandler && [name, handlerName].map(lastWord).includes(lastWord(callee));
 }
 
 /** It serves every path below its own: `app.use('/goods', …)`, `app.all('/goods/*', …)`. */

@@ -48,6 +48,12 @@ it('lets no health probe speak for a peer', async () => {
   });
 });
 
+it('takes no request for one record for a health probe', async () => {
+  const code = `${get('/status', "await axios.get('https://till.io/payments/' + req.query.id, { timeout: 4000 })")}
+    ${get('/fit', "await axios.get('https://clinic.io/users/' + req.query.id + '/health', { timeout: 4000 })")}`;
+  expect(await rowsOf(server(code))).toMatchObject({ 'till.io': { timeout: '4 s (idle)' }, 'clinic.io': { timeout: '4 s (idle)' } });
+});
+
 it('does not give each peer all the routes of a shared call', async () => {
   const code = `const send = (url) => axios.get(url); const load = (url) => send(url);
     ${get('/a', 'await load(process.env.ORDERS_URL)')} ${get('/b', 'await load(process.env.BILLING_URL)')}

@@ -84,6 +84,11 @@ it.each([
   ['a fallback', own() + served('if (gate.isOpen()) return load(1);'), 'partial'],
   ['a test that only logs', own() + served("if (gate.isOpen()) console.log('open'); await load(1);"), 'partial'],
   ['a disabled breaker', opossum('enabled: false') + fired, 'fail'],
+  [
+    'a validator',
+    `function validateBreaker(part) { if (!part) throw new Error(); }${served('validateBreaker(app); await load(1);')}`,
+    'partial',
+  ],
   ['a listener', own() + served('gate.onOpen(() => load(1));'), 'partial'],
   ['a lost breaker', cockatiel('handleAll') + served('return globalThis.regions.pop().guard.execute(() => load(1));'), 'partial'],
   ['another wrapper', `const tieBreaker = (work) => work();${served('return tieBreaker(() => load(1));')}`, 'fail'],
@@ -139,7 +144,12 @@ it.each([
   ['relay(res); res.end();', 0],
   ['res.end(); relay(res);', 0],
   ['relay(res); next();', 0],
+  ["audit(res); res.render('home');", 0],
+  ['pass(res);', 1],
 ])('sees whether a route waits in %s', async (body, waiting) => {
-  const { row } = await seenIn(`async function relay(res) { res.json(await load(1)); }\napp.get('/a', (req, res, next) => { ${body} });`);
+  const { row } = await seenIn(`async function relay(res) { res.json(await load(1)); }
+    const pass = (res) => relay(res);
+    async function audit(res) { res.on('close', console.log); await load(res.statusCode); }
+    app.get('/a', (req, res, next) => { ${body} });`);
   expect(row?.awaitedBy).toHaveLength(waiting);
 });

@@ -32,6 +32,36 @@ it.each([
   expect(failures(review, '1.2')).toEqual(['GET /goods/level in stock can take 20 s, but the timeout in web is 1 s.']);
 });
 
+const mount = (path: string, options: string) => `app.use('${path}', createProxyMiddleware({ target: 'http://stock', ${options} }));`;
+
+it.each([
+  ['an earlier proxy takes the route', mount('/goods/level', 'proxyTimeout: 60000') + mount('/goods', 'proxyTimeout: 1000'), 0],
+  ['a later proxy would take it', mount('/goods', 'proxyTimeout: 1000') + mount('/goods/level', 'proxyTimeout: 60000'), 1],
+  ['the path is rewritten', mount('/goods', "proxyTimeout: 1000, pathRewrite: { '^/': '/other/' }"), 0],
+])("compares a proxy's timeout only with routes that it reaches: %s", async (_, code, count) => {
+  expect(failures(await reviewOf({ ...behind, ...server('web', proxy + code) }), '1.2')).toHaveLength(count);
+});
+
+it('sends a wildcard route that builds a path of its own to that path', async () => {
+  const stock = route('/items/:id', '1') + asks('http://pricing/about', '/items/catalog/export');
+  const web = server('web', asks('http://stock/items/${req.query.id}', '/catalog/*'));
+  expect(chainsOf(await reviewOf({ ...web, ...server('stock', stock), ...server('pricing') }))).toEqual(['stock pricing', 'web stock']);
+});
+
+it.each([
+  ['findOne', 'web stock pricing?', 0],
+  ['findUser', 'web stock pricing', 1],
+])('proves an RPC hop only if one handler has its name, beside %s', async (other, chain, late) => {
+  const client = `import { ClientGrpcProxy } from '@nestjs/microservices'; import { firstValueFrom, timeout } from 'rxjs';
+    const orders = new ClientGrpcProxy({ url: 'stock:3000' }).getService('Orders');${route('/a', 'firstValueFrom(orders.findOne({}).pipe(timeout(900)))')}`;
+  const handlers = `import { Controller } from '@nestjs/common'; import { GrpcMethod } from '@nestjs/microservices';
+    @Controller() export class Users { @GrpcMethod('Users') ${other}() { return 1; } }
+    @Controller() export class Orders { @GrpcMethod('Orders') findOne() { return ${get('http://pricing/about', 9000)}; } }`;
+  const review = await reviewOf({ ...server('web', client), ...typed('stock', handlers), ...server('pricing') });
+  expect(chainsOf(review)).toContain(chain);
+  expect(failures(review, '1.2')).toHaveLength(late);
+});
+
 it('takes the path from each caller of a wrapper', async () => {
   const code = `const ask = (path) => ${get('http://stock${path}')};\n${route('/a', "ask('/goods/level')")}${route('/b', "ask('/recount')")}`;
   const review = await reviewOf({ ...behind, ...server('web', code), ...server('till', asks('http://web/b')) });

@@ -1,7 +1,8 @@
 /** Whether a call runs before or after the handler sends its response. */
+import type { FunctionRef } from '../../link/callgraph/index.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
-import { RESPONSE_PARAMETER, SENDS_RESPONSE } from '../../link/heuristics/index.ts';
-import { awaitsOf, callsOnReceiver, cannotFollow, dominates, isInCatch } from '../../link/ir/index.ts';
+import { RESPONSE_PARAMETER, SENDS_RESPONSE, SUBSCRIPTION } from '../../link/heuristics/index.ts';
+import { awaitsOf, callsOnReceiver, cannotFollow, dominates, isInCatch, usesOfValue } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { lastOfChain } from '../calls/index.ts';
 
@@ -20,6 +21,15 @@ export function handsOnResponse(unit: FileUnit, call: CallEvent): boolean {
   const goesOn = (one: CallEvent): boolean => isAnswer(unit, one) || unit.callee(one)?.kind === 'parameter';
   const follows = (one: CallEvent): boolean => one.span[0] > call.span[0] && !cannotFollow(unit, call, one) && !isInCatch(unit, one);
   return responseBefore(unit, call) === undefined && !unit.callsIn(call.function).some((one) => goesOn(one) && follows(one));
+}
+
+/** Whether the function may respond: it calls a method of a response, other than to listen, or passes one on. */
+export function mayRespond({ unit, function: id }: FunctionRef): boolean {
+  const responses = unit.function(id)?.parameters.filter(({ name = '' }) => RESPONSE_PARAMETER.test(name)) ?? [];
+  const isUsed = ({ value }: { readonly value: ValueId }): boolean =>
+    usesOfValue(unit, value).some(({ as }) => as !== 'object') ||
+    callsOnReceiver(unit, value).some((call) => !SUBSCRIPTION.test(unit.callName(call)));
+  return responses.length === 0 || responses.some(isUsed);
 }
 
 /** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */

@@ -122,8 +122,10 @@ function askedIn(program: Program, unit: FileUnit, { id, body }: FunctionFacts):
   return nodesIn(body).flatMap((node): Cover | [] => {
     if (node.kind === 'call' && named.includes(node) && !node.construct && !wrappedAt(program, node, unit)) {
       const own = targetOf(program, { unit, call: node });
-      const isCheck =
-        own && containsThrow(functionBody(own.unit, own.function)) && returnedIds(functionBody(own.unit, own.function)).length === 0;
+      const code = own ? functionBody(own.unit, own.function) : [];
+      // With arguments, it may only validate them.
+      const asksState = node.arguments.length === 0 || [BREAKER_ADMITS, BREAKER_REFUSES].some((words) => words.test(unit.callName(node)));
+      const isCheck = asksState && containsThrow(code) && returnedIds(code).length === 0;
       return isCheck ? { name: nameAt(unit, node), span: node.span, calls: after(node.span), runs: [], own } : [];
     }
     if (node.kind !== 'branch' || node.form !== 'if') return [];

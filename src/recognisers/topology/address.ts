@@ -23,6 +23,7 @@ import { injectedName } from './injected-name.ts';
 export const UNRESOLVED: Address = [{ kind: 'unresolved' }];
 const VARIABLE_NAME = /^[A-Z][A-Z\d]*_[A-Z\d_]+$/;
 const BASE_OPTIONS = ['baseurl', 'base_url', 'prefixurl'];
+const PATH_REWRITERS = ['pathRewrite', 'proxyReqPathResolver'];
 /** Options under which clients nest their connection settings. */
 const NESTED_OPTIONS = ['connection', 'socket', 'redis', 'options', 'options.client'];
 
@@ -55,6 +56,10 @@ export function forwardedAddress(program: Program, ref: CallRef, place: { argume
   const isRouted = memberRef(program, options, (key) => key === 'router') !== undefined;
   const target = typeof given === 'object' && !isRouted ? addressAt(program, given, 0) : UNRESOLVED;
   return isNamed(target) ? [...target, ...text('/'), ...UNRESOLVED] : UNRESOLVED;
+}
+
+export function rewritesPath(program: Program, ref: CallRef): boolean {
+  return memberRef(program, argument(program, ref, -1) ?? absent, (key) => PATH_REWRITERS.includes(key)) !== undefined;
 }
 
 /** The address among the options of a client. */

@@ -4,7 +4,7 @@ import { contains, functionAndParents, type CallEvent, type FileUnit, type Span 
 import { defineFunctionQuery, defineQuery } from '../../link/query/index.ts';
 import type { Callee, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import { callsRunNow, functionsRunBy, isLeftRunning, isWaitedFor } from '../../models/calls/index.ts';
-import { calleesByCallers, handsOnResponse, hooksRunBy, respondsInCallback } from '../../models/summaries/index.ts';
+import { calleesByCallers, handsOnResponse, hooksRunBy, mayRespond, respondsInCallback } from '../../models/summaries/index.ts';
 import { coversIn } from '../breakers/index.ts';
 import { presumedStoreCalls } from './presumed-stores.ts';
 
@@ -72,7 +72,7 @@ const edgesOf = defineFunctionQuery(
       const ref = { unit, call, frame };
       const targets = called.flatMap((callee) => functionsRun(program, ref, callee));
       if (targets.length === 0 && !called.some(({ is }) => is === 'operation') && !presumedIn(program, unit).has(call)) return [];
-      const waited = waitsFor(fn, call);
+      const waited = waitsFor(fn, call) || (handsOnResponse(unit, call) && targets.every(mayRespond));
       const guarded = breakers.some(({ span }) => contains(span, call.span));
       const deferred = called.flatMap((callee) => (callee.is === 'operation' ? hooksRunBy(program, ref, callee, true) : []));
       return [{ call, targets, waited, guarded }, ...(deferred.length > 0 ? [{ call, targets: deferred, waited: false, guarded }] : [])];
@@ -87,7 +87,7 @@ const presumedIn = defineQuery(
 
 function waitsFor({ unit, frame, function: id }: FunctionValue, call: CallEvent): boolean {
   const ref = { unit, call, frame };
-  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || respondsInCallback(unit, call, id) || handsOnResponse(unit, call);
+  return (isWaitedFor(ref) && !isLeftRunning(ref, id)) || respondsInCallback(unit, call, id);
 }
 
 /** The project functions that a call runs, apart from callbacks that are written into it. */

@@ -87,6 +87,7 @@ export function reachOfEntry(
     latency:
       latency?.end === 'known' && [...waitsFor].some((one) => one.binding ?? one.isForwarded) ? { ...latency, end: 'unknown' } : latency,
     isHealthRoute: by === 'request' && !onlyWrites([name, ...otherNames]) && isHealthRoute(unit, entry, served),
+    hasHealthPath: [...entry.paths, ...served].some((path) => HEALTH_PATH.test(path)),
     isMiddleware: routes.length + paths.length + mounted.length === 0 && (REQUEST_HOOK.test(entry.what) || isHook(program, unit, entry)),
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
     checksDependency: record(() => handlers.some((handler) => handlerDependencies(program, handler).dependencies.length > 0)),

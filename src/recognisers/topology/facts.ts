@@ -97,6 +97,8 @@ export interface PeerCall {
   readonly transport?: { readonly side: 'client' | 'server' | 'unknown'; readonly token: string | undefined };
   /** Proxy middleware sends it, so the incoming request waits for it without an `await`. */
   readonly isForwarded?: true;
+  /** That middleware sends another path than the one it received. */
+  readonly rewritesPath?: true;
   /** The SDK class of its client: `SQSClient`. */
   readonly clientClass: string | undefined;
   /** The construction of its client. */
@@ -189,6 +191,8 @@ export interface EntryReach {
   readonly latency: EntryLatency | undefined;
   /** Its path is a usual name for a health check. */
   readonly isHealthRoute: boolean;
+  /** Its path is one such as `/health`, which unlike `/status` has no other use. */
+  readonly hasHealthPath?: boolean;
   /** It runs around the routes of a server, and has no path of its own. */
   readonly isMiddleware: boolean;
   /** Whether its status can depend on anything. */
