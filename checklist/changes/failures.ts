@@ -25,9 +25,15 @@ const ENTRY_QUALIFIER = /(?: \([^()]{1,300}\)){1,2}(?= in \S| moves money )/;
 
 const SYSTEM_ROUNDS = [0, 1, 2, 3, 4].map((position): Round<Failure> => ({ keyOf: ({ keys }) => keys[position] }));
 
+/** Equal code is numbered in order, so where a release drops a false finding, the next copy gets its fingerprint. */
+const UNMOVED: Round<FindingFailure> = {
+  keyOf: ({ rule, messageId, path, traits, change: { at } }) => traits && key(rule, messageId, path, traits.code, at.line, at.column),
+};
+
 /** Pairs the failures of two reviews one to one, and returns those without a partner. */
 export function compareFailures(earlier: Review, current: Review, exists: Exists): Difference {
-  const code = unpaired<FindingFailure>(findingsOf(earlier), findingsOf(current), [...findingRounds(exists), ...positionRounds(exists)]);
+  const first = earlier.tool.version === current.tool.version ? [] : [UNMOVED];
+  const code = unpaired(findingsOf(earlier), findingsOf(current), [...first, ...findingRounds(exists), ...positionRounds(exists)]);
   const system = unpaired(systemFailures(earlier), systemFailures(current), SYSTEM_ROUNDS);
   return { gone: [...code.gone, ...system.gone], added: [...code.added, ...system.added], unchanged: code.unchanged + system.unchanged };
 }

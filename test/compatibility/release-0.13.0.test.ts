@@ -90,6 +90,7 @@ it('takes no call of a renamed peer for new since its outcome or its report', as
   expect(conclusion.meeting.since.fixed).toBe(1);
   expect(conclusion.meeting.since.risks).toBeUndefined();
   expect(changes.new.filter(({ rule }) => rule === 'require-timeout')).toMatchObject([localCall]);
+  expect(changes.fixed.filter(({ rule }) => rule === 'no-early-ack')).toMatchObject([{ at: { path: 'src/hooks.js', line: 5 } }]);
   expect(changes.newDependencies).toBeUndefined();
   expect(changes.reviewers).toMatchObject({ new: [], closed: [], recheck: [] });
 });
