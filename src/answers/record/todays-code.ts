@@ -25,7 +25,7 @@ export function inTodaysCode(saved: readonly SavedAnswer[], review: Review, cita
     const changed = cited.find((place) => citations.resolve(place).status === 'stale');
     const note = ids.some((id) => listed.has(id))
       ? changed && changeNote(changed, first)
-      : 'The review no longer lists this hotspot. The answer is kept.';
+      : 'The review no longer lists this hotspot: it is gone, or has become a finding. The answer is kept.';
     return { ...answer, seen: { ...seen, ids, cited }, ...(note && { notes: [note] }) };
   });
 }

@@ -88,7 +88,7 @@ function line(finding: Finding, palette: Palette): string {
 }
 
 function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
-  if (hotspots.length === 0) return ['No open hotspots.'];
+  if (hotspots.length === 0) return ['The rules have no open hotspots. A design review lists further kinds.'];
   const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
   const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')} (code for a person to judge). ${advice}`, width)];
