@@ -45,7 +45,7 @@ export function routesCalled(
   const hasPrefix = segmentsOf(prefix).length > 0;
   if (isOpen && caller && (call.isForwarded ?? isMount(caller))) {
     const taken = below(proxiedFirst(caller, ownEntries).map((own) => `${prefix}/${own}`));
-    const reached = firstFilled(prefix.endsWith('/') ? matched : [], below(incoming), below(hasPrefix ? [prefix] : []));
+    const reached = firstFilled(below(incoming), prefix.endsWith('/') ? matched : [], below(hasPrefix ? [prefix] : []));
     return reached?.filter((route) => !taken.includes(route));
   }
   if (call.address.some((part) => part.kind === 'unresolved' && part.isIncomingPath === true)) {
@@ -63,7 +63,8 @@ export function routesCalled(
 /** The paths below a mount that never reach it, because its file mounts a proxy on them first. */
 function proxiedFirst({ location: at, paths }: EntryModel, entries: readonly EntryModel[]): readonly string[] {
   const earlier = entries.filter(({ location }) => location.path === at.path && location.start.offset < at.start.offset);
-  const proxies = earlier.filter((entry) => isMount(entry) && [...entry.waitsFor].some(({ isForwarded }) => isForwarded));
+  const takesAllMethods = (entry: EntryModel): boolean => isMount(entry) && methodOf(entry.name) === undefined;
+  const proxies = earlier.filter((entry) => takesAllMethods(entry) && [...entry.waitsFor].some(({ isForwarded }) => isForwarded));
   return proxies.flatMap((proxy) => proxy.paths).filter((path) => paths.some((own) => isBelow(path, own) && !isBelow(own, path)));
 }
 

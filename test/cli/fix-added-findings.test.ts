@@ -82,6 +82,12 @@ describe('an edit that would add a blocking finding', () => {
     expect(check.code).toBe(0);
   });
 
+  it('is not taken for a harmless one under the same lock', async () => {
+    const work = "async () => { await fetch('https://quick.acme.dev', { timeout: 1000 }); await catalog(); });";
+    const { edited, check } = await fix({ 'job.ts': lockedJob(20).replace('catalog);', work) }, '--unsafe');
+    expect([edited, check.code]).toEqual([['a.ts', 'y.ts', 'z.ts', 'job.ts'], 0]);
+  });
+
   it('is made once the lock is long enough', async () => {
     expect((await fix({ 'job.ts': lockedJob(120) }, '--unsafe')).edited).toContain('catalog.ts');
   });

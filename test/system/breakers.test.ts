@@ -146,9 +146,11 @@ it.each([
   ['relay(res); next();', 0],
   ["audit(res); res.render('home');", 0],
   ['pass(res);', 1],
+  ['guard(res, next);', 1],
 ])('sees whether a route waits in %s', async (body, waiting) => {
   const { row } = await seenIn(`async function relay(res) { res.json(await load(1)); }
     const pass = (res) => relay(res);
+    async function guard(res, next) { await load(1); next(); }
     async function audit(res) { res.on('close', console.log); await load(res.statusCode); }
     app.get('/a', (req, res, next) => { ${body} });`);
   expect(row?.awaitedBy).toHaveLength(waiting);

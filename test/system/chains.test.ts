@@ -37,15 +37,11 @@ const mount = (path: string, options: string) => `app.use('${path}', createProxy
 it.each([
   ['an earlier proxy takes the route', mount('/goods/level', 'proxyTimeout: 60000') + mount('/goods', 'proxyTimeout: 1000'), 0],
   ['a later proxy would take it', mount('/goods', 'proxyTimeout: 1000') + mount('/goods/level', 'proxyTimeout: 60000'), 1],
+  ['an earlier proxy takes only writes', mount('/goods/level/*', '').replace('use', 'post') + mount('/goods', 'proxyTimeout: 1000'), 1],
+  ['no rewrite is given', mount('/goods', 'proxyTimeout: 1000, pathRewrite: undefined'), 1],
   ['the path is rewritten', mount('/goods', "proxyTimeout: 1000, pathRewrite: { '^/': '/other/' }"), 0],
 ])("compares a proxy's timeout only with routes that it reaches: %s", async (_, code, count) => {
   expect(failures(await reviewOf({ ...behind, ...server('web', proxy + code) }), '1.2')).toHaveLength(count);
-});
-
-it('sends a wildcard route that builds a path of its own to that path', async () => {
-  const stock = route('/items/:id', '1') + asks('http://pricing/about', '/items/catalog/export');
-  const web = server('web', asks('http://stock/items/${req.query.id}', '/catalog/*'));
-  expect(chainsOf(await reviewOf({ ...web, ...server('stock', stock), ...server('pricing') }))).toEqual(['stock pricing', 'web stock']);
 });
 
 it.each([

@@ -93,7 +93,7 @@ it.each([
   ['', 'race(stub.count({}), timer(900))', 0],
   ['', 'stub.count({}).pipe(map(String))', 1],
   ['', 'stub.watchOrders({})', 0],
-  ['', 'stub.getWatchlist({})', 1],
+  ['', 'stub.getStreamKey({})', 1],
 ])('judges a stub with channel options { %s } in %s', async (channel, reply, count) => {
   const code = `import { ClientGrpcProxy } from '@nestjs/microservices';
     import { firstValueFrom, map, pipe, race, takeUntil, timeout, timer } from 'rxjs';
@@ -108,15 +108,17 @@ it.each([
   ["on: { proxyReq: (sent) => sent.setHeader('via', 'web') }", 1],
   ['on: { proxyReq: (sent) => limit(sent) }', 0],
   ['on: { proxyReq: (sent) => sign(sent) }', 1],
-  ['plugins: [limit]', 0],
+  ['on: { proxyReq: () => flush() }', 1],
   ["target: process.env.STOCK_URL || 'ws://stock', ws: true", 0],
   ['ws: true', 1],
   ["headers: { accept: 'text/event-stream' }", 0],
-  ["headers: { via: 'upstream' }", 1],
+  ["pathFilter: '/watch-list', on: { error: () => console.error('Failed to stream') }", 1],
+  ["target: process.env.CHAT ? 'ws://chat' : 'http://stock'", 1],
   ["agent: new (require('agentkeepalive'))({ timeout: 900 })", 0],
   ["agent: new (require('node:http').Agent)({ keepAlive: true })", 1],
 ])('judges a proxy with %s', async (option, count) => {
   const code = `function limit(sent) { sent.setTimeout(900, () => sent.destroy()); }
+    function flush() { setTimeout(console.log, 900); }
     function sign(sent) { if (!sent.setHeader('via', 'web')) sign(sent); }
     app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, ${option} }));`;
   expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);

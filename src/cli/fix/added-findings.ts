@@ -23,7 +23,9 @@ export function editsThatAddFindings(
     const edit = editCitedBy(finding, batch);
     return edit === undefined ? [] : [[edit, finding] as const];
   });
-  if (citedEdits.length > 0) return new Map(citedEdits);
+  const suspects = new Map(citedEdits);
+  const removedWithThem = (): number => allAdded.length - addedBy(new Batch(batch.findings.filter((one) => !suspects.has(one)))).length;
+  if (suspects.size > 0 && removedWithThem() >= citedEdits.length) return suspects;
 
   // The new finding can be far from its cause, so search by halves. Each step analyses the whole repository.
   let [first, last] = [0, batch.findings.length - 1];
@@ -37,14 +39,13 @@ export function editsThatAddFindings(
   return new Map(edit && [[edit, added]]);
 }
 
-/** An edit that is alone inside the new finding, or inside a piece of its evidence. */
+/** The edit inside the new finding or its evidence, if there is only one. */
 function editCitedBy(added: Finding, batch: Batch): Finding | undefined {
-  const editsIn = ({ path, start, end }: Finding['location']): readonly Finding[] =>
-    batch.findings.filter(({ location }) => {
-      const offset = location.path === path ? batch.offsetAfter(path, location.start.offset) : -1;
-      return start.offset <= offset && offset < end.offset;
-    });
-  return [added, ...added.related].map(({ location }) => editsIn(location)).find(({ length }) => length === 1)?.[0];
+  const cited = batch.findings.filter(({ location: { path, start } }) => {
+    const offset = batch.offsetAfter(path, start.offset);
+    return [added, ...added.related].some(({ location: at }) => at.path === path && at.start.offset <= offset && offset < at.end.offset);
+  });
+  return cited.length === 1 ? cited[0] : undefined;
 }
 
 function blocks(finding: Finding): boolean {

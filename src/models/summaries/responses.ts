@@ -2,7 +2,7 @@
 import type { FunctionRef } from '../../link/callgraph/index.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
 import { RESPONSE_PARAMETER, SENDS_RESPONSE, SUBSCRIPTION } from '../../link/heuristics/index.ts';
-import { awaitsOf, callsOnReceiver, cannotFollow, dominates, isInCatch, usesOfValue } from '../../link/ir/index.ts';
+import { awaitsOf, callsOnReceiver, callsWithin, cannotFollow, dominates, isInCatch, usesOfValue } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
 import { lastOfChain } from '../calls/index.ts';
 
@@ -23,13 +23,14 @@ export function handsOnResponse(unit: FileUnit, call: CallEvent): boolean {
   return responseBefore(unit, call) === undefined && !unit.callsIn(call.function).some((one) => goesOn(one) && follows(one));
 }
 
-/** Whether the function may respond: it calls a method of a response, other than to listen, or passes one on. */
+/** Whether the function may respond: it calls a method of a response, other than to listen, passes one on, or calls `next`. */
 export function mayRespond({ unit, function: id }: FunctionRef): boolean {
   const responses = unit.function(id)?.parameters.filter(({ name = '' }) => RESPONSE_PARAMETER.test(name)) ?? [];
   const isUsed = ({ value }: { readonly value: ValueId }): boolean =>
     usesOfValue(unit, value).some(({ as }) => as !== 'object') ||
     callsOnReceiver(unit, value).some((call) => !SUBSCRIPTION.test(unit.callName(call)));
-  return responses.length === 0 || responses.some(isUsed);
+  const callsNext = callsWithin(unit, id).some((call) => unit.callee(call)?.kind === 'parameter');
+  return responses.length === 0 || responses.some(isUsed) || callsNext;
 }
 
 /** Whether the call runs after the response on every path and is not awaited: `response.end(); track(notify(order))`. */

@@ -59,7 +59,8 @@ export function forwardedAddress(program: Program, ref: CallRef, place: { argume
 }
 
 export function rewritesPath(program: Program, ref: CallRef): boolean {
-  return memberRef(program, argument(program, ref, -1) ?? absent, (key) => PATH_REWRITERS.includes(key)) !== undefined;
+  const rewriter = memberRef(program, argument(program, ref, -1) ?? absent, (key) => PATH_REWRITERS.includes(key));
+  return rewriter !== undefined && program.evaluate(rewriter).is !== 'undefined';
 }
 
 /** The address among the options of a client. */

@@ -1,7 +1,7 @@
 /** Recognises how the observable of an RPC is consumed. Only that tells a single reply from a stream, or from a call that is never sent. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { callsBehind, search } from '../../../link/dataflow/index.ts';
-import { OPEN_STREAM_METHOD, spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
+import { spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
 import { argumentIds, literalProperties, methodCalls, usesOfValue, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { argument, filesMentioning, projectCallees, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -33,8 +33,7 @@ export function isNeverSubscribed({ unit, call }: CallRef): boolean {
 /** Whether some code waits for one reply, with no timeout on the way. A call that is passed an observable uploads a stream. */
 export const awaitsOneReply = defineQuery(
   (program: Program, { unit: home, call: sent }: CallRef): boolean => {
-    const method = home.callName(sent);
-    if (OPEN_STREAM_METHOD.test(method) || STREAM_WORDS.test(spacedWords(method))) return false;
+    if (isNamedAsStream(home.callName(sent))) return false;
     const { calls: sources } = callsBehind(home, argumentIds(sent), { edges: ['receiver'] });
     if (sources.some((call) => isOfRxjs({ unit: home, call })) || mayLimitAllCalls(program, program.binder.packageOf(home.path)))
       return false;
@@ -52,6 +51,12 @@ export const awaitsOneReply = defineQuery(
   },
   { key: (_program, { call }) => call },
 );
+
+/** `watchOrders` and `orderStream`, but not `getStreamKey`. */
+function isNamedAsStream(method: string): boolean {
+  const words = spacedWords(method).trim().split(' ');
+  return [words[0], words.at(-1)].some((word = '') => STREAM_WORDS.test(` ${word} `));
+}
 
 function nextSteps(program: Program, { unit, use }: Step): readonly Step[] {
   const after = (ref: CallRef): readonly Step[] => (boundAround(program, ref.unit, ref.call) ? [] : stepsFrom(ref.unit, ref.call.result));

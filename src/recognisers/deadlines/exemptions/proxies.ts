@@ -1,7 +1,7 @@
 /** Recognises proxy middleware that may need no timeout option: a hook or agent may limit its request, or it may carry a stream. */
 import { search } from '../../../link/dataflow/index.ts';
-import { spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
-import { callsWithin, contains } from '../../../link/ir/index.ts';
+import { STREAM_WORDS } from '../../../link/heuristics/index.ts';
+import { argumentIds, callsWithin, contains, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import {
   argumentsFrom,
   creationOptions,
@@ -22,28 +22,37 @@ export function mayLimitProxiedRequest(program: Program, { creation, operation }
   if (!('forwardsTo' in operation)) return false;
   const options = creationOptions(program, creation);
   const hooks = HOOKS.flatMap((path) => possibleValuesOf(optionAt(program, options, path))).filter((hook) => hook.is === 'function');
-  const hasPlugins = lookUpOption(program, options, 'plugins').written.length > 0;
   const agents = lookUpOption(program, options, 'agent').written.flatMap(({ value }) => possibleValuesOf(value));
   const hasOtherAgent = agents.some((one) =>
     one.is === 'library' ? one.library.id !== 'node-http' : one.is !== 'constant' && one.is !== 'undefined',
   );
-  return startsTimer(program, hooks) || hasPlugins || hasOtherAgent;
+  return startsTimer(program, hooks) || hasOtherAgent;
 }
 
+/** In a hook, or in a helper to which it passes its request. */
 function startsTimer(program: Program, hooks: readonly FunctionValue[]): boolean {
+  const passesRequest = (unit: FileUnit, call: CallEvent): boolean => argumentIds(call).some((id) => unit.value(id)?.kind === 'parameter');
   return search(hooks, {
     key: (fn) => fn.unit.function(fn.function) ?? fn.unit,
     matches: ({ unit, function: id }) => callsWithin(unit, id).some((call) => TIMERS.includes(unit.callName(call))),
-    next: ({ unit, function: id }) => callsWithin(unit, id).flatMap((call) => projectCallees(program, { unit, call })),
+    next: ({ unit, function: id }) =>
+      callsWithin(unit, id).flatMap((call) => (passesRequest(unit, call) ? projectCallees(program, { unit, call }) : [])),
   }).found;
 }
 
-/** Its target may be `ws://…`, or its options or mount path have a text such as `text/event-stream`. */
+/** Its target may be `ws://…` and is not known to be HTTP, or its mount path or options name a stream. */
 export function mayProxyStream(program: Program, { creation, operation }: Client): boolean {
   if (!('forwardsTo' in operation)) return false;
   const targets = [...argumentsFrom(program, creation, 0), optionAt(program, creationOptions(program, creation), 'target')];
-  if (targets.flatMap(possibleValuesOf).some((target) => /^wss?:\/\//.test(knownPrefix(program, target)))) return true;
+  const starts = targets.flatMap(possibleValuesOf).map((target) => knownPrefix(program, target));
+  if (starts.some((start) => /^wss?:\/\//.test(start))) return !starts.some((start) => start.startsWith('http'));
   const { unit, call } = creation;
-  const mount = unit.callsIn(call.function).find((one) => one.arguments.some(({ value }) => value === call.result)) ?? call;
-  return unit.facts.values.some((value) => contains(mount.span, value.span) && STREAM_WORDS.test(spacedWords(textOf(value) ?? '')));
+  const mount = unit.callsIn(call.function).find((one) => argumentIds(one).includes(call.result)) ?? call;
+  return unit.facts.values.some((value) => contains(mount.span, value.span) && namesStream(textOf(value) ?? ''));
+}
+
+/** `/events/stream` and `text/event-stream`, but no sentence, and not `/watch-list`. */
+function namesStream(text: string): boolean {
+  const isPathOrType = text.includes('/') && !text.includes(' ');
+  return isPathOrType && STREAM_WORDS.test(` ${text.split(/[/-]/).at(-1) ?? ''} `);
 }
