@@ -7,6 +7,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ESLint } from 'eslint';
+import { withoutProgress } from './progress-lines.ts';
 import { AWKWARD_FILE, createProject, editorPath, read, ROOT, write } from './project.ts';
 
 const TOOLS = import.meta.dirname;
@@ -31,11 +32,9 @@ function run(name: string, args: readonly string[], exitCode: 0 | 1, options: { 
   });
   // A crash also exits with 1, but prints no findings.
   assert.ok(status === exitCode && (status === 0 || stdout !== ''), `${name} exited with ${String(status)}: ${error?.message ?? stderr}`);
-  // Only a slow run prints its progress.
-  const messages = stderr.replace(/^fallacies: .+ \d+\/\d+ \(\d+ s\)\n/gm, '');
   // Without a git remote, the HTML page's key in the browser's storage is a digest of the root.
   const printed = stdout.replace(/(?<=id="form-data">\{"identity":")\w+/, 'ROOT');
-  outputs[name] = `${printed}\n-- stderr\n${messages}`.replace(`Root: ${options.cwd ?? ROOT}`, 'Root: ROOT');
+  outputs[name] = `${printed}\n-- stderr\n${withoutProgress(stderr)}`.replace(`Root: ${options.cwd ?? ROOT}`, 'Root: ROOT');
 }
 
 function checkFormats(): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { withoutProgress } from '../../lab/systems/progress-lines.ts';
 import { progressTo } from '../../src/cli/progress.ts';
 import { analyse } from '../../src/engine/analyse.ts';
-import { withoutProgress } from '../support/progress-lines.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 

@@ -2,11 +2,11 @@ import { execSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { withoutProgress } from '../../lab/systems/progress-lines.ts';
 import { codeBlocks } from '../support/code-blocks.ts';
 import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { installCli, installedModules, runInstalled } from '../support/installed-cli.ts';
 import { tokensOf } from '../support/markdown.ts';
-import { withoutProgress } from '../support/progress-lines.ts';
 import { scratch } from '../support/scratch.ts';
 
 beforeAll(installCli);

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import { withoutProgress } from './progress-lines.ts';
+import { withoutProgress } from '../../lab/systems/progress-lines.ts';
 
 export const cliFile = path.resolve(import.meta.dirname, '../../dist/cli.js');
 export const demo = path.resolve(import.meta.dirname, '../../fixtures/order-service');

@@ -3,8 +3,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { lock } from 'proper-lockfile';
+import { withoutProgress } from '../../lab/systems/progress-lines.ts';
 import type { ProcessResult } from './dist-cli.ts';
-import { withoutProgress } from './progress-lines.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 

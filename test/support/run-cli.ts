@@ -1,9 +1,9 @@
+import { withoutProgress } from '../../lab/systems/progress-lines.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
 import type { ExitCode, Io } from '../../src/cli/io.ts';
 import type { Engine } from '../../src/cli/load-engine.ts';
 import { run } from '../../src/cli/run.ts';
 import { analysis } from './analysis-literals.ts';
-import { withoutProgress } from './progress-lines.ts';
 
 export interface CliResult {
   readonly code: ExitCode;
