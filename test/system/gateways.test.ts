@@ -93,7 +93,11 @@ it.each([
   ['', 'race(stub.count({}), timer(900))', 0],
   ['', 'stub.count({}).pipe(map(String))', 1],
   ['', 'stub.watchOrders({})', 0],
+  ['', 'stub.subscribeToOrders({})', 0],
+  ['', 'stub.ListenForEvents({})', 0],
   ['', 'stub.getStreamKey({})', 1],
+  ['', 'stub.subscriberCount({})', 1],
+  ['', 'stub.watchlist({})', 1],
 ])('judges a stub with channel options { %s } in %s', async (channel, reply, count) => {
   const code = `import { ClientGrpcProxy } from '@nestjs/microservices';
     import { firstValueFrom, map, pipe, race, takeUntil, timeout, timer } from 'rxjs';
@@ -109,9 +113,13 @@ it.each([
   ['on: { proxyReq: (sent) => limit(sent) }', 0],
   ['on: { proxyReq: (sent) => sign(sent) }', 1],
   ['on: { proxyReq: () => flush() }', 1],
+  ["plugins: [(server) => server.on('proxyReq', (sent) => limit(sent))]", 0],
+  ["plugins: [(server) => server.on('proxyReq', (sent) => sign(sent))]", 1],
   ["target: process.env.STOCK_URL || 'ws://stock', ws: true", 0],
   ['ws: true', 1],
   ["headers: { accept: 'text/event-stream' }", 0],
+  ["headers: { accept: 'text/event-stream; charset=utf-8' }", 0],
+  ["on: { error: () => console.error('Cannot reach /api/stream') }", 1],
   ["pathFilter: '/watch-list', on: { error: () => console.error('Failed to stream') }", 1],
   ["target: process.env.CHAT ? 'ws://chat' : 'http://stock'", 1],
   ["agent: new (require('agentkeepalive'))({ timeout: 900 })", 0],
@@ -121,6 +129,14 @@ it.each([
     function flush() { setTimeout(console.log, 900); }
     function sign(sent) { if (!sent.setHeader('via', 'web')) sign(sent); }
     app.use(require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL, ${option} }));`;
+  expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
+});
+
+it.each([
+  ...['/sse/*', '/stream/', '/stream/:id', '/sse/events', '/api/chatStream', '/api/stream/**', '/chat_stream'].map((path) => [path, 0]),
+  ...['/upstream', '/watch-list/:id', '/stream-keys', '/videos/:stream', '/videos/:streamId'].map((path) => [path, 1]),
+])('judges a proxy on %s', async (path, count) => {
+  const code = `app.use('${path}', require('http-proxy-middleware').createProxyMiddleware({ target: process.env.STOCK_URL }));`;
   expect(failures(await reviewOf(server('web', code)), '1.1')).toHaveLength(count);
 });
 

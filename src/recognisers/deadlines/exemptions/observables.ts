@@ -1,7 +1,7 @@
 /** Recognises how the observable of an RPC is consumed. Only that tells a single reply from a stream, or from a call that is never sent. */
 import { callersOf } from '../../../link/callgraph/index.ts';
 import { callsBehind, search } from '../../../link/dataflow/index.ts';
-import { spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
+import { OPEN_STREAM_METHOD, spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
 import { argumentIds, literalProperties, methodCalls, usesOfValue, type FileUnit, type Use, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { argument, filesMentioning, projectCallees, unitsOf, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -52,10 +52,12 @@ export const awaitsOneReply = defineQuery(
   { key: (_program, { call }) => call },
 );
 
-/** `watchOrders` and `orderStream`, but not `getStreamKey`. */
+/** `watchOrders`, `subscribeToOrders` and `orderStream`, but not `getStreamKey` or `subscriberCount`. */
 function isNamedAsStream(method: string): boolean {
   const words = spacedWords(method).trim().split(' ');
-  return [words[0], words.at(-1)].some((word = '') => STREAM_WORDS.test(` ${word} `));
+  const [verb = ''] = words;
+  const opensStream = OPEN_STREAM_METHOD.exec(verb)?.[0] === verb;
+  return opensStream || [verb, words.at(-1)].some((word = '') => STREAM_WORDS.test(` ${word} `));
 }
 
 function nextSteps(program: Program, { unit, use }: Step): readonly Step[] {

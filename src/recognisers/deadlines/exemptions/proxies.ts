@@ -1,6 +1,6 @@
 /** Recognises proxy middleware that may need no timeout option: a hook or agent may limit its request, or it may carry a stream. */
 import { search } from '../../../link/dataflow/index.ts';
-import { STREAM_WORDS } from '../../../link/heuristics/index.ts';
+import { spacedWords, STREAM_WORDS } from '../../../link/heuristics/index.ts';
 import { argumentIds, callsWithin, contains, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import {
   argumentsFrom,
@@ -12,16 +12,18 @@ import {
   textOf,
 } from '../../../link/values/index.ts';
 import type { FunctionValue, Program } from '../../../link/values/index.ts';
-import { lookUpOption } from '../../../models/summaries/index.ts';
+import { evaluateElements, lookUpOption } from '../../../models/summaries/index.ts';
 import type { Client } from '../model/client.ts';
 
-const HOOKS: readonly string[] = ['on.proxyReq', 'onProxyReq', 'proxyReqOptDecorator'];
+const HOOKS: readonly string[] = ['on.proxyReq', 'onProxyReq', 'proxyReqOptDecorator', 'plugins'];
 const TIMERS: readonly string[] = ['setTimeout', 'timeout'];
 
 export function mayLimitProxiedRequest(program: Program, { creation, operation }: Client): boolean {
   if (!('forwardsTo' in operation)) return false;
   const options = creationOptions(program, creation);
-  const hooks = HOOKS.flatMap((path) => possibleValuesOf(optionAt(program, options, path))).filter((hook) => hook.is === 'function');
+  const hooks = HOOKS.flatMap((path) => possibleValuesOf(optionAt(program, options, path)))
+    .flatMap((hook) => (hook.is === 'array' ? evaluateElements(program, hook.ref) : [hook]))
+    .filter((hook) => hook.is === 'function');
   const agents = lookUpOption(program, options, 'agent').written.flatMap(({ value }) => possibleValuesOf(value));
   const hasOtherAgent = agents.some((one) =>
     one.is === 'library' ? one.library.id !== 'node-http' : one.is !== 'constant' && one.is !== 'undefined',
@@ -51,8 +53,10 @@ export function mayProxyStream(program: Program, { creation, operation }: Client
   return unit.facts.values.some((value) => contains(mount.span, value.span) && namesStream(textOf(value) ?? ''));
 }
 
-/** `/events/stream` and `text/event-stream`, but no sentence, and not `/watch-list`. */
+/** `/sse/events`, `/api/chatStream` and `text/event-stream; charset=utf-8`, but no sentence, and not `/watch-list` or `/:stream`. */
 function namesStream(text: string): boolean {
-  const isPathOrType = text.includes('/') && !text.includes(' ');
-  return isPathOrType && STREAM_WORDS.test(` ${text.split(/[/-]/).at(-1) ?? ''} `);
+  const [start = ''] = text.split(';');
+  const isPathOrType = start.includes('/') && !start.includes(' ');
+  const endsInStream = (segment: string): boolean => STREAM_WORDS.test(` ${spacedWords(segment).trim().split(' ').at(-1) ?? ''} `);
+  return isPathOrType && start.split('/').some((segment) => !segment.startsWith(':') && endsInStream(segment));
 }
