@@ -44,8 +44,13 @@ export function routesCalled(
   const matched = call.isForwarded ? [] : routesServing(path, served);
   const hasPrefix = segmentsOf(prefix).length > 0;
   if (isOpen && caller && (call.isForwarded ?? isMount(caller))) {
-    const taken = below(proxiedFirst(caller, ownEntries).map((own) => `${prefix}/${own}`));
-    const reached = firstFilled(below(incoming), prefix.endsWith('/') ? matched : [], below(hasPrefix ? [prefix] : []));
+    const taken = proxiesBefore(caller, ownEntries).flatMap(({ name, paths }) =>
+      below(paths.map((own) => `${prefix}/${own}`)).filter((route) => mayAccept(route, { ...call, method: methodOf(name) ?? call.method })),
+    );
+    const byOwnPath = prefix.endsWith('/') ? matched : [];
+    // A catch-all for one method, such as a page's, may well build a path of its own.
+    const mayBuildPath = methodOf(caller.name) !== undefined;
+    const reached = firstFilled(mayBuildPath ? byOwnPath : [], below(incoming), byOwnPath, below(hasPrefix ? [prefix] : []));
     return reached?.filter((route) => !taken.includes(route));
   }
   if (call.address.some((part) => part.kind === 'unresolved' && part.isIncomingPath === true)) {
@@ -60,12 +65,12 @@ export function routesCalled(
   return namesakesOf(caller, found ?? []) ?? found ?? (hasPrefix && !call.isForwarded ? [] : undefined);
 }
 
-/** The paths below a mount that never reach it, because its file mounts a proxy on them first. */
-function proxiedFirst({ location: at, paths }: EntryModel, entries: readonly EntryModel[]): readonly string[] {
+/** The proxies that a mount's file registers before it, with the paths below its own that they take away. */
+function proxiesBefore({ location: at, paths }: EntryModel, entries: readonly EntryModel[]): readonly Pick<EntryModel, 'name' | 'paths'>[] {
   const earlier = entries.filter(({ location }) => location.path === at.path && location.start.offset < at.start.offset);
-  const takesAllMethods = (entry: EntryModel): boolean => isMount(entry) && methodOf(entry.name) === undefined;
-  const proxies = earlier.filter((entry) => takesAllMethods(entry) && [...entry.waitsFor].some(({ isForwarded }) => isForwarded));
-  return proxies.flatMap((proxy) => proxy.paths).filter((path) => paths.some((own) => isBelow(path, own) && !isBelow(own, path)));
+  const proxies = earlier.filter((entry) => isMount(entry) && [...entry.waitsFor].some(({ isForwarded }) => isForwarded));
+  const isNarrower = (path: string): boolean => paths.some((own) => isBelow(path, own) && !isBelow(own, path));
+  return proxies.map((proxy) => ({ name: proxy.name, paths: proxy.paths.filter(isNarrower) }));
 }
 
 /** Where the path is unknown: the caller's own route, or else any, if the caller is a mount or its service faces the outside. */

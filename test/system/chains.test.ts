@@ -38,10 +38,20 @@ it.each([
   ['an earlier proxy takes the route', mount('/goods/level', 'proxyTimeout: 60000') + mount('/goods', 'proxyTimeout: 1000'), 0],
   ['a later proxy would take it', mount('/goods', 'proxyTimeout: 1000') + mount('/goods/level', 'proxyTimeout: 60000'), 1],
   ['an earlier proxy takes only writes', mount('/goods/level/*', '').replace('use', 'post') + mount('/goods', 'proxyTimeout: 1000'), 1],
+  ['an earlier proxy takes reads', mount('/goods/level/*', '').replace('use', 'get') + mount('/goods', 'proxyTimeout: 1000'), 0],
   ['no rewrite is given', mount('/goods', 'proxyTimeout: 1000, pathRewrite: undefined'), 1],
   ['the path is rewritten', mount('/goods', "proxyTimeout: 1000, pathRewrite: { '^/': '/other/' }"), 0],
 ])("compares a proxy's timeout only with routes that it reaches: %s", async (_, code, count) => {
   expect(failures(await reviewOf({ ...behind, ...server('web', proxy + code) }), '1.2')).toHaveLength(count);
+});
+
+it.each([
+  ['get', 'query.id', ['stock pricing', 'web stock']],
+  ['all', 'url', ['web stock pricing']],
+])('sends app.%s with a wildcard and req.%s to the routes that it reaches', async (method, part, chains) => {
+  const stock = route('/items/:id', '1') + asks('http://pricing/about', '/items/catalog/export');
+  const web = server('web', asks(`http://stock/items/\${req.${part}}`, '/catalog/*', method));
+  expect(chainsOf(await reviewOf({ ...web, ...server('stock', stock), ...server('pricing') }))).toEqual(chains);
 });
 
 it.each([
