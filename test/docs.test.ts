@@ -39,3 +39,8 @@ it.each(manual)('%s opens with an example', (page) => {
 it('keeps every path and anchor that a release printed', () => {
   expect(deadLinks(path.join(root, 'README.md'), RELEASED_LINKS)).toEqual([]);
 });
+
+it('cites no source file of the catalog on a page of the package, which lacks those files', () => {
+  const shipped = [...pagesIn('docs'), ...pagesIn('rules').filter((page) => /^rules\/(?!shared\/)[^/]+\/[^/]+$/.test(page))];
+  expect(shipped.filter((page) => /src\/catalog\/\S+\.ts/.test(readFileSync(path.join(root, page), 'utf8')))).toEqual([]);
+});
