@@ -1,4 +1,5 @@
 /** The facts about databases and other stores that span libraries. */
+export { batchInsertMethods } from './batch-inserts.ts';
 export { ephemeralNodeLock } from './coordination-keys.ts';
 export { isolationFacts, withoutRowLocks, type IsolationFacts } from './isolation.ts';
 export { kubernetesLeaseWrites, type LeaseWriteFacts } from './leases.ts';

@@ -52,6 +52,8 @@ interface StateFacts {
   readonly packages: readonly string[];
   /** Events that a later one supersedes: their names, and the SDK's enum members and handlers. Senders share some names. */
   readonly events: Readonly<Partial<Record<StateKind, readonly string[]>>>;
+  /** No later event supersedes `event` for the `object` that it names, although one may for that object's payment. */
+  readonly final?: { readonly event: string; readonly object: string };
   /** Its reports of a message's status have no name. Their handler reads `field`, which lies somewhere below `within`. */
   readonly statusFields?: readonly { readonly field: string; readonly within?: string }[];
   /** A handler that tests no event's name is taken for one of `event` if it reads `field`, and its file one of `beside`. */

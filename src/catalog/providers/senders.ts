@@ -32,6 +32,7 @@ export const senders: readonly Sender[] = [
       ],
       payment: ['payment_intent.payment_failed', 'charge.failed'],
     },
+    final: { event: 'charge.failed', object: 'charge' },
     paidEvents: [
       'checkout.session.completed',
       'checkout.session.async_payment_succeeded',

@@ -44,10 +44,16 @@ export function guardOf(program: Program, handler: Handler, write: ReachedEffect
   if (handler.kind !== 'subscription' && effect.filter.some((test) => movesForward(program, test))) return 'forward';
   if (maySelectByOrder(program, effect) || hasUnreadCondition(program, effect) || hasConditionInValues(program, effect))
     return { doubt: "the write's condition may reject older events" };
-  if (handler.event === 'charge.failed' && /charge/i.test([tableNameOf(effect), ...effect.filter.map(({ column }) => column)].join()))
-    return { doubt: 'the row may be that of one charge, whose failure is final' };
+  const finished = finishedObjectOf(handler, effect);
+  if (finished !== undefined) return { doubt: `the row may be that of one ${finished}, whose failure is final` };
   const doubt = doubtBefore(program, precedingOf(program, handler, write), origins);
   return doubt === undefined ? 'none' : { doubt };
+}
+
+/** The object for which the event is final, if the write's table or condition names it. */
+function finishedObjectOf({ senders, event }: Handler, effect: SideEffect): string | undefined {
+  const names = [tableNameOf(effect), ...effect.filter.map(({ column }) => column)].join().toLowerCase();
+  return senders.flatMap(({ final }) => final ?? []).find((final) => final.event === event && names.includes(final.object))?.object;
 }
 
 const hasFetch = (program: Program, refs: readonly Ref[]): boolean => callsAmong(refs).some((ref) => fetchesState(program, ref));

@@ -1,4 +1,5 @@
 /** The messages of a chat that are inserted together. */
+import { batchInsertMethods } from '../../catalog/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { CHAT_TABLE, SPEAKER_COLUMN } from '../../link/heuristics/index.ts';
 import { argumentId, argumentIds, callsNamed, cannotFollow, dominates, enclosing, functionLiteral } from '../../link/ir/index.ts';
@@ -28,8 +29,6 @@ export interface Batch {
   readonly spansStatements?: true;
 }
 
-const INSERTS = ['createMany', 'createManyAndReturn', 'insertMany', 'bulkCreate', 'insert', 'values', 'save'];
-
 const isChat = (name = ''): boolean => CHAT_TABLE.test(tableKey(name));
 export const areSeveral = (rows: readonly Row[]): boolean => rows.length > 1 || rows[0]?.each !== undefined;
 const loopAround = (unit: FileUnit, call: CallEvent): Span | undefined =>
@@ -45,7 +44,7 @@ export function batchesIn(program: Program, unit: FileUnit): readonly Batch[] {
 
 function ormInserts(program: Program, unit: FileUnit): readonly Batch[] {
   const namesSpeaker = literalFieldsIn(unit).some(({ key }) => SPEAKER_COLUMN.test(schemaName(key)));
-  const direct = callsNamed(unit, INSERTS)
+  const direct = callsNamed(unit, batchInsertMethods)
     .filter((call) => namesSpeaker || receiverNames(unit, call).some(isChat))
     .map((call) => ({ call, value: argumentId(call, 0), container: call.result }));
   const nested = literalFieldsIn(unit)

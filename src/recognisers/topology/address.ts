@@ -1,4 +1,5 @@
 /** The address of a remote call, in terms of literal text and environment variables. */
+import { proxyOptions } from '../../catalog/index.ts';
 import { callersOf, type OperationCallee } from '../../link/callgraph/index.ts';
 import { ADDRESS_OPTION, CONFIGURATION, NAMED_ADDRESS, SETTING_READER } from '../../link/heuristics/index.ts';
 import type { FileUnit, ValueId } from '../../link/ir/index.ts';
@@ -23,7 +24,6 @@ import { injectedName } from './injected-name.ts';
 export const UNRESOLVED: Address = [{ kind: 'unresolved' }];
 const VARIABLE_NAME = /^[A-Z][A-Z\d]*_[A-Z\d_]+$/;
 const BASE_OPTIONS = ['baseurl', 'base_url', 'prefixurl'];
-const PATH_REWRITERS = ['pathRewrite', 'proxyReqPathResolver'];
 /** Options under which clients nest their connection settings. */
 const NESTED_OPTIONS = ['connection', 'socket', 'redis', 'options', 'options.client'];
 
@@ -69,7 +69,7 @@ export function withIncomingPath(target: Address): Address {
 }
 
 export function rewritesPath(program: Program, ref: CallRef): boolean {
-  const rewriter = memberRef(program, argument(program, ref, -1) ?? absent, (key) => PATH_REWRITERS.includes(key));
+  const rewriter = memberRef(program, argument(program, ref, -1) ?? absent, (key) => proxyOptions.pathRewriters.includes(key));
   return rewriter !== undefined && program.evaluate(rewriter).is !== 'undefined';
 }
 

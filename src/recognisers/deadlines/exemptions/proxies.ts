@@ -1,4 +1,5 @@
 /** Recognises proxy middleware that may need no timeout option: a hook or agent may limit its request, or it may carry a stream. */
+import { proxyOptions } from '../../../catalog/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { spacedWords, STREAM_WORDS, WEBSOCKET_ROUTE } from '../../../link/heuristics/index.ts';
 import { argumentIds, callsWithin, contains, usesOfValue, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
@@ -15,13 +16,13 @@ import type { CallRef, FunctionValue, Program } from '../../../link/values/index
 import { evaluateElements, lookUpOption } from '../../../models/summaries/index.ts';
 import type { Client } from '../model/client.ts';
 
-const HOOKS: readonly string[] = ['on.proxyReq', 'onProxyReq', 'proxyReqOptDecorator', 'plugins'];
 const TIMERS: readonly string[] = ['setTimeout', 'timeout'];
 
 export function mayLimitProxiedRequest(program: Program, { creation, operation }: Client): boolean {
   if (!('forwardsTo' in operation)) return false;
   const options = creationOptions(program, creation);
-  const hooks = HOOKS.flatMap((path) => possibleValuesOf(optionAt(program, options, path)))
+  const hooks = proxyOptions.hooks
+    .flatMap((path) => possibleValuesOf(optionAt(program, options, path)))
     .flatMap((hook) => (hook.is === 'array' ? evaluateElements(program, hook.ref) : [hook]))
     .filter((hook) => hook.is === 'function');
   const agents = lookUpOption(program, options, 'agent').written.flatMap(({ value }) => possibleValuesOf(value));
