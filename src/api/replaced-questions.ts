@@ -1,38 +1,49 @@
-/** Which findings take the place of which hotspots, and which of them ask what the hotspot asked. */
+/**
+ * A place that was answered as a hotspot may have a finding now, after an upgrade or an edit. This table says what the answer is worth then.
+ * If the finding asks what the hotspot asked, the answer holds for it. If it asks something else, the reviewer is asked again.
+ */
 import type { Finding, Hotspot } from '../../rules/shared/core/finding.ts';
 
 export interface ReplacedQuestion {
+  /** The hotspot that was answered. */
   readonly kind: Pick<Hotspot, 'rule' | 'source' | 'items'>;
-  /** The message ids of its rule that inherit a Fine. Any other is asked about again. */
-  readonly same: readonly string[];
-  /** The message ids of its rule that stood beside the hotspot, so that its answer was never about them. */
-  readonly beside?: readonly string[];
-  /** The findings of other rules that replace it, as `rule/messageId`. */
-  readonly others?: readonly string[];
+  /** The message ids of its rule that ask the same. */
+  readonly sameQuestion: readonly string[];
+  /** The message ids of its rule that are reported beside the hotspot, and not in its place. The answer was never about them. */
+  readonly unrelated?: readonly string[];
+  /** The findings of other rules that take its place, as `rule/messageId`. */
+  readonly ofOtherRules?: readonly string[];
 }
 
-const OF_DELIVERY = ['webhook', 'webhookD1', 'movesValue', 'overlap', 'unattended'];
-const OF_RETRY = ['none', 'redelivered', 'perAttempt', 'constant', 'misplaced', 'outsideStep', 'unasked'];
+/** The findings of `require-idempotency-key` on work that arrives twice, and on a call that is made again. */
+const REPEATED_WORK = ['webhook', 'webhookD1', 'movesValue', 'overlap', 'unattended'];
+const REPEATED_CALL = ['none', 'redelivered', 'perAttempt', 'constant', 'misplaced', 'outsideStep', 'unasked'];
 
 export const REPLACED_QUESTIONS: readonly ReplacedQuestion[] = [
   {
     kind: { rule: 'require-idempotency-key', source: 'consumer-write', items: ['3.4'] },
-    same: OF_DELIVERY,
-    beside: OF_RETRY,
-    others: ['no-early-ack/markedFirst'],
+    sameQuestion: REPEATED_WORK,
+    unrelated: REPEATED_CALL,
+    ofOtherRules: ['no-early-ack/markedFirst'],
   },
-  { kind: { rule: 'require-idempotency-key', source: 'retried-write', items: ['3.4'] }, same: [...OF_DELIVERY, ...OF_RETRY] },
-  { kind: { rule: 'require-idempotency-key', source: 'keyless-payment', items: ['3.4'] }, same: [...OF_DELIVERY, ...OF_RETRY] },
+  {
+    kind: { rule: 'require-idempotency-key', source: 'retried-write', items: ['3.4'] },
+    sameQuestion: [...REPEATED_WORK, ...REPEATED_CALL],
+  },
+  {
+    kind: { rule: 'require-idempotency-key', source: 'keyless-payment', items: ['3.4'] },
+    sameQuestion: [...REPEATED_WORK, ...REPEATED_CALL],
+  },
   // It was asked about a request that was not known to write, or to pay.
-  { kind: { rule: 'require-idempotency-key', source: 'retried-post', items: ['3.4'] }, same: OF_RETRY },
-  { kind: { rule: 'require-fencing', source: 'expiring-lock', items: ['7.2'] }, same: ['unfenced', 'unfencedRead'] },
+  { kind: { rule: 'require-idempotency-key', source: 'retried-post', items: ['3.4'] }, sameQuestion: REPEATED_CALL },
+  { kind: { rule: 'require-fencing', source: 'expiring-lock', items: ['7.2'] }, sameQuestion: ['unfenced', 'unfencedRead'] },
   {
     kind: { rule: 'require-fencing', source: 'status-claim', items: ['7.2'] },
-    same: ['lateFinish', 'unfenced', 'unfencedRead', 'otherConnection', 'nothingHanded', 'twoSteps', 'overwritesHolder', 'kv'],
+    sameQuestion: ['lateFinish', 'unfenced', 'unfencedRead', 'otherConnection', 'nothingHanded', 'twoSteps', 'overwritesHolder', 'kv'],
   },
   {
     kind: { rule: 'no-wall-clock-ordering', source: 'clock-order', items: ['4.1'] },
-    same: ['order', 'lastWriteWins', 'version', 'watermark', 'cursor', 'page', 'monotonicAcross'],
+    sameQuestion: ['order', 'lastWriteWins', 'version', 'watermark', 'cursor', 'page', 'monotonicAcross'],
   },
 ];
 
@@ -40,10 +51,11 @@ export function kindOfFinding({ rule, messageId }: Finding): string {
   return `${rule}/${messageId}`;
 }
 
-export function replaces(finding: Finding, { kind, beside = [], others = [] }: ReplacedQuestion): boolean {
-  return finding.rule === kind.rule ? !beside.includes(finding.messageId) : others.includes(kindOfFinding(finding));
+/** Whether such a finding takes the hotspot's place, whatever it asks. */
+export function replaces(finding: Finding, { kind, unrelated = [], ofOtherRules = [] }: ReplacedQuestion): boolean {
+  return finding.rule === kind.rule ? !unrelated.includes(finding.messageId) : ofOtherRules.includes(kindOfFinding(finding));
 }
 
-export function asksTheSame({ rule, messageId }: Finding, { kind, same }: ReplacedQuestion): boolean {
-  return rule === kind.rule && same.includes(messageId);
+export function asksTheSame({ rule, messageId }: Finding, { kind, sameQuestion }: ReplacedQuestion): boolean {
+  return rule === kind.rule && sameQuestion.includes(messageId);
 }

@@ -138,7 +138,7 @@ describe('an answer to a hotspot that a new kind of finding replaces', () => {
     const listed = vi
       .spyOn(
         REPLACED_QUESTIONS.find(({ kind }) => kind.source === 'clock-order'),
-        'same',
+        'sameQuestion',
         'get',
       )
       .mockReturnValue([]);

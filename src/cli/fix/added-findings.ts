@@ -1,4 +1,7 @@
-/** Finds the edits after which `check` would fail on something new. */
+/**
+ * Finds the edits after which `check` would fail on something new, as when a timeout outlasts the lock around it.
+ * Each trial of some edits analyses the whole repository, so the search tries to need few.
+ */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { fails } from '../threshold.ts';
 import { Batch } from './batch.ts';
@@ -15,7 +18,6 @@ interface Trial {
   readonly added: readonly Finding[];
 }
 
-/** Each call analyses the whole repository. */
 type RunTrial = (batch: Batch) => Trial;
 
 /**
@@ -34,41 +36,52 @@ export function editsThatAddFindings(batch: Batch, before: readonly Finding[], f
 }
 
 /**
- * Takes back the last edit that each new finding cites, all in one trial, and blames those whose finding goes away.
- * If none does, the edits before them are next. It gives up after as many trials as a search by halves takes.
+ * The quick search. A new finding points at some edits, and the last of them is its suspect. One trial leaves out all suspects.
+ * If that convicts none, the edits before them are the next suspects. It gives up after as many trials as a search by halves takes.
  */
 function blameCitedEdits(whole: Trial, runTrial: RunTrial): Blame | undefined {
-  let trial = whole;
+  let withSuspects = whole;
   for (let round = 0; round < Math.log2(whole.batch.findings.length); round++) {
-    const { batch, added } = trial;
+    const { batch, added } = withSuspects;
     const suspects = new Set(added.flatMap((finding) => editsCitedBy(finding, batch).slice(-1)));
     if (suspects.size === 0) return undefined;
-
-    const batchLeft = new Batch(batch.findings.filter((edit) => !suspects.has(edit)));
-    trial = runTrial(batchLeft);
-    const remaining = new Set(trial.added.map((finding) => originalSite(finding, trial.batch)));
-    const gone = added.filter((finding) => !remaining.has(originalSite(finding, batch)));
-    const stillCited = new Set(trial.added.flatMap((finding) => editsCitedBy(finding, batchLeft)));
-    const blame = new Map<Edit, Finding>();
-    for (const finding of gone) {
-      // A suspect may be harmless once another edit that the finding cites is refused.
-      const [suspect, another] = editsCitedBy(finding, batch).filter((edit) => suspects.has(edit) || stillCited.has(edit));
-      if (suspect !== undefined && another === undefined) blame.set(suspect, finding);
-    }
+    const withoutSuspects = runTrial(new Batch(batch.findings.filter((edit) => !suspects.has(edit))));
+    const blame = convicted(suspects, withSuspects, withoutSuspects);
     if (blame.size > 0) return blame;
+    withSuspects = withoutSuspects;
   }
   return undefined;
 }
 
-/** Blames the first edit that adds a finding together with those before it. This also finds a cause that is not cited. */
+/**
+ * The suspects whose finding went away without them. The finding must cite no second edit that is in doubt,
+ * since the suspect may be harmless once that one is refused.
+ */
+function convicted(suspects: ReadonlySet<Edit>, withThem: Trial, withoutThem: Trial): Blame {
+  const remaining = new Set(withoutThem.added.map((finding) => originalSite(finding, withoutThem.batch)));
+  const gone = withThem.added.filter((finding) => !remaining.has(originalSite(finding, withThem.batch)));
+  const inDoubt = new Set([...suspects, ...withoutThem.added.flatMap((finding) => editsCitedBy(finding, withoutThem.batch))]);
+  const blame = new Map<Edit, Finding>();
+  for (const finding of gone) {
+    const [suspect, another] = editsCitedBy(finding, withThem.batch).filter((edit) => inDoubt.has(edit));
+    if (suspect !== undefined && another === undefined) blame.set(suspect, finding);
+  }
+  return blame;
+}
+
+/** The slow search, which also finds a cause that is not cited. It blames the first edit that adds a finding together with those before it. */
 function blameByHalves({ batch: { findings: edits }, added }: Trial, runTrial: RunTrial): Blame {
   let [finding] = added;
   let [first, last] = [0, edits.length - 1];
   while (first < last) {
     const middle = Math.floor((first + last) / 2);
     const [found] = runTrial(new Batch(edits.slice(0, middle + 1))).added;
-    if (found === undefined) first = middle + 1;
-    else [last, finding] = [middle, found];
+    if (found === undefined) {
+      first = middle + 1;
+    } else {
+      last = middle;
+      finding = found;
+    }
   }
   const edit = edits[last];
   return new Map(edit && finding ? [[edit, finding]] : []);

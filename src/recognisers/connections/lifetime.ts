@@ -1,6 +1,10 @@
 /**
- * Whether a client stays open. It is followed from its creation through the functions that return it.
- * Each call on that way is a holder, whose function closes the client, keeps it, or returns it in turn.
+ * Whether a client stays open. It is followed from its creation through the functions that return it:
+ *
+ *     function dial() { return new Pool(); }
+ *     const pool = dial();
+ *
+ * Here `new Pool()` and `dial()` are its holders. The function around each holder closes the client, keeps it, or returns it in turn.
  */
 import { tokenContainers } from '../../catalog/index.ts';
 import { factsOf, functionOf, someCaller, type FunctionRef } from '../../link/callgraph/index.ts';
@@ -17,15 +21,24 @@ import { statementsTaking } from './session.ts';
 
 export function lifetimeOf(program: Program, client: Client): 'kept' | 'closed' | 'unknown' {
   if (isUnusedPool(client) || isClosedByEachOpener(program, client)) return 'closed';
-  if (functionPlaceOf(program, client.unit.path)?.platform.connectsPerRequest === true) return 'unknown';
-  const isOpen = (holder: CallRef): boolean => !isClosedAfter(program, client, holder);
-  const next = (holder: CallRef): readonly CallRef[] => (isOpen(holder) ? nextHolders(program, client, holder) : []);
-  const { visited } = search<CallRef>([client], { key: ({ unit, call }) => `${unit.path} ${call.id}`, next });
-  const holders = visited.filter(isOpen);
-  const lastHolders = holders.filter((holder) => next(holder).length === 0);
+  const mayLastOneRequest = functionPlaceOf(program, client.unit.path)?.platform.connectsPerRequest === true;
+  if (mayLastOneRequest) return 'unknown';
+
+  const holders = holdersThatLeaveItOpen(program, client);
+  const lastHolders = holders.filter((holder) => nextHolders(program, client, holder).length === 0);
   if (lastHolders.length === 0) return 'closed';
   const isKept = holders.some((holder) => stores(program, client, holder) || waitsForEvents(program, client, holder));
   return isKept || lastHolders.some((holder) => runsAtStartUp(program, functionOf(holder))) ? 'kept' : 'unknown';
+}
+
+/** The search ends at a holder that closes the client. */
+function holdersThatLeaveItOpen(program: Program, client: Client): readonly CallRef[] {
+  const leavesItOpen = (holder: CallRef): boolean => !isClosedAfter(program, client, holder);
+  const { visited } = search<CallRef>([client], {
+    key: ({ unit, call }) => `${unit.path} ${call.id}`,
+    next: (holder) => (leavesItOpen(holder) ? nextHolders(program, client, holder) : []),
+  });
+  return visited.filter(leavesItOpen);
 }
 
 /** A pool connects at its first query. */
@@ -39,48 +52,51 @@ function isUnusedPool({ unit, call, facts }: Client): boolean {
 function isClosedByEachOpener(program: Program, client: Client): boolean {
   const openers = openersOf(program, client);
   const theirCallers = openers.flatMap((opener) => triggersOf(program, functionOf(opener)));
-  return [openers, theirCallers].some((calls) => calls.length > 0 && calls.every((one) => isClosedAfter(program, client, one)));
+  const allClose = (calls: readonly CallRef[]): boolean => calls.length > 0 && calls.every((one) => isClosedAfter(program, client, one));
+  return allClose(openers) || allClose(theirCallers);
 }
 
 /** The calls that the client is returned to: `dial()`, and also `retry(dial)`. */
 function nextHolders(program: Program, client: Client, holder: CallRef): readonly CallRef[] {
   const returned = returnedIds(functionBody(holder.unit, holder.call.function));
-  const handsOn = carry(program, client, holder, returned) && !isStored(holder);
+  const handsOn = holdClient(program, client, holder, returned) && !isStored(holder);
   return handsOn ? triggersOf(program, functionOf(holder)) : [];
 }
 
-/** Also on a web framework, as by `app.decorate('redis', client)`. */
+/** The holder's function puts the client where it outlives the call. That includes a web framework, as by `app.decorate('redis', client)`. */
 function stores(program: Program, client: Client, holder: CallRef): boolean {
   const { unit, call } = holder;
   const decorators = frameworksUsedBy(program, unit).flatMap(({ routing }) => Object.keys(routing?.decorators ?? {}));
   const decorations = callsWithin(unit, call.function).filter((one) => decorators.includes(unit.methodName(one)));
-  return carry(program, client, holder, [...valuesStoredBy(holder), ...decorations.flatMap((one) => argumentIds(one))]);
+  return holdClient(program, client, holder, [...valuesStoredBy(holder), ...decorations.flatMap((one) => argumentIds(one))]);
 }
 
-/** Whether one of the values is the client, contains it, is made from it, as a channel is, or is a function that calls it. */
-function carry(program: Program, client: Client, { unit, call }: CallRef, ids: readonly ValueId[]): boolean {
-  const spread = spreadOf(program, { ...client, unit, call });
-  const callsIt = (value: Value): boolean =>
-    value.kind === 'function' && callsWithin(unit, value.function).some((one) => spread.has(unit, unit.receiverId(one)));
-  const matches = (value: Value, id: ValueId): boolean =>
-    spread.has(unit, id) || callsIt(value) || usesClient(program, client, { unit, id });
-  const constructedFrom = (_: Value, id: ValueId): readonly ValueId[] | undefined => {
+/** Whether one of the values is the client, contains it, or needs it open: a channel made from it, or a function that calls it. */
+function holdClient(program: Program, client: Client, { unit, call }: CallRef, ids: readonly ValueId[]): boolean {
+  const fromHolder = spreadOf(program, { ...client, unit, call });
+  const callsClient = (value: Value): boolean =>
+    value.kind === 'function' && callsWithin(unit, value.function).some((one) => fromHolder.has(unit, unit.receiverId(one)));
+  const constructorArguments = (id: ValueId): readonly ValueId[] | undefined => {
     const made = unit.callOf(id);
     return made?.construct === true && unit.callName(made) !== 'Promise' ? argumentIds(made) : undefined;
   };
-  return flowsFrom(unit, ids, { edges: [...ALIAS, ...CONTENTS], matches, follow: constructedFrom }).found;
+  return flowsFrom(unit, ids, {
+    edges: [...ALIAS, ...CONTENTS],
+    matches: (value, id) => fromHolder.has(unit, id) || callsClient(value) || usesClient(program, client, { unit, id }),
+    follow: (_value, id) => constructorArguments(id),
+  }).found;
 }
 
 /** The holder's function goes on to set up a route, a consumer or a subscription. */
 function waitsForEvents(program: Program, client: Client, { unit, call }: CallRef): boolean {
   const body = unit.function(call.function)?.span ?? call.span;
-  return (
-    entriesIn(program, unit).some(({ span }) => span[0] > call.span[0] && contains(body, span)) ||
-    unit.callsIn(call.function).some((one) => SUBSCRIBE_COMMAND.test(unit.methodName(one))) ||
-    statementsTaking(program, client, 'subscription').some((one) => comesFromClient(program, client, one))
-  );
+  const addsEntry = entriesIn(program, unit).some(({ span }) => span[0] > call.span[0] && contains(body, span));
+  const subscribes = unit.callsIn(call.function).some((one) => SUBSCRIBE_COMMAND.test(unit.methodName(one)));
+  if (addsEntry || subscribes) return true;
+  return statementsTaking(program, client, 'subscription').some((one) => comesFromClient(program, client, one));
 }
 
+/** Start-up code registers a request's handler, but does not run it. So the search stops at a handler. */
 function runsAtStartUp(program: Program, start: FunctionRef): boolean {
   const isHandler = (fn: FunctionRef, { unit }: CallRef): boolean =>
     entriesIn(program, unit).some(({ handlers }) => handlers.some((one) => factsOf(one) === factsOf(fn)));
