@@ -48,8 +48,8 @@ export const PREDICATE_ERROR_PARAMETER = heuristic(/^_?(?:e|ex|err|error|reason|
 export const ERROR_CLASS_NAME = heuristic(/(Error|Exception)$/, ['ParseError'], ['ErrorCode']);
 /** The response arrived, but its content is unusable. */
 export const CONTENT_ERROR = heuristic(
-  /Invalid|Validation|Pars(e|ing)|Syntax|Schema|Format|NoObject|NoOutput/i,
-  ['ValidationError'],
+  /Invalid|Validation|Pars(e|ing)|Syntax|Schema|Format|NoObject|NoOutput|EmptyResponseBody/i,
+  ['ValidationError', 'EmptyResponseBodyError'],
   ['NetworkError'],
 );
 /** Failures after which the request may have been carried out. */
