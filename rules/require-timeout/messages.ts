@@ -108,8 +108,8 @@ export const messages: Readonly<Record<MessageId, Message>> = {
     fix: 'Move the blocking commands to their own connection, then {fix}.',
   },
   madeAlike: {
-    what: '`{callee}` creates both blocking and ordinary connections, with no timeout.',
-    why: 'A timeout on all of them would cut the blocking commands, but without one the others can hang.',
+    what: '`{callee}` creates both ordinary connections and ones that block or subscribe, with no timeout.',
+    why: 'A timeout on all of them would cut any blocking command, but without one the others can hang.',
     fix: '{advice}',
   },
   takenOver: {

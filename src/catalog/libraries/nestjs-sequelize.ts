@@ -3,7 +3,6 @@ import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, pgTimeouts } from '../shared/pg-advice.ts';
-import { suppressAfterRace } from '../shared/timer-race.ts';
 
 const { query } = sequelize.deadlines;
 
@@ -29,7 +28,7 @@ export default {
   },
   urlTimeouts: sequelize.urlTimeouts,
   deadlines: {
-    query: { ...query, variants: query.variants.map(suppressAfterRace) },
+    query,
     factory: withPassedOptions('useFactory().dialectOptions.', {
       byDefault: query.byDefault,
       options: [
@@ -40,7 +39,7 @@ export default {
         },
       ],
       fix: `set \`dialectOptions: { ${pgTimeouts} }\` in the options that \`useFactory\` returns, for PostgreSQL`,
-      variants: [suppressAfterRace(mysqlVariant)],
+      variants: [mysqlVariant],
       processDefaults: pgDefaults,
     }),
   },

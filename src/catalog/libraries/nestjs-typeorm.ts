@@ -3,7 +3,6 @@ import pg from './pg.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { driverOptions } from '../shared/driver-options.ts';
 import { mysqlVariant, pgDefaults, pooledOrmAdvice } from '../shared/pg-advice.ts';
-import { suppressAfterRace } from '../shared/timer-race.ts';
 import { pgUrl } from '../shared/connection-urls.ts';
 
 const { query, mysql } = typeorm.deadlines;
@@ -39,7 +38,7 @@ export default {
   urlTimeouts: pgUrl,
   deadlines: {
     query,
-    mysql: { ...mysql, variants: mysql.variants.map(suppressAfterRace) },
+    mysql,
     mysqlFactory: {
       byDefault: mysql.byDefault,
       options: driverOptions({ options: [mysqlTimeout] }, 'useFactory().'),
@@ -53,7 +52,7 @@ export default {
         { path: 'useExisting', ...asClass },
       ],
       ...pooledOrmAdvice((options) => `set \`extra: { ${options} }\` in the options that \`useFactory\` returns, for PostgreSQL`),
-      variants: [suppressAfterRace(mysqlVariant)],
+      variants: [mysqlVariant],
       processDefaults: pgDefaults,
     },
   },

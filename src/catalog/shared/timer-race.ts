@@ -19,17 +19,12 @@ export function timerRace(noSafeOption = NONE_KNOWN, ms = 5000): Advice {
   };
 }
 
-/** For a NestJS module. Calls on its injected repositories are not traced back to it, so a race does not clear its finding. */
-export function suppressAfterRace<T extends Advice>(advice: T): T {
-  return advice.noSafeOption === undefined ? advice : { ...advice, fix: `${advice.fix}, and then suppress this finding` };
-}
-
-/** For a driver that takes a timeout only with each query. The ORM's calls are not traced back to the pool either. */
-export const raceBehindOrm: Advice = suppressAfterRace({
+/** For a driver that takes a timeout only with each query. The ORM's calls are not traced back to the pool, so a race does not clear its finding. */
+export const raceBehindOrm: Advice = {
   ...timerRace('the ORM passes no timeout with its queries'),
   // The ORM's ROLLBACK waits behind a query that lost its race.
-  fix: 'wrap each query, and also each whole transaction, in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards',
-});
+  fix: 'wrap each query, and also each whole transaction, in `Promise.race` with a timer that rejects after 5000 ms and is cleared afterwards, and then suppress this finding',
+};
 
 /** The names under which SDKs take a timeout, a signal or a transport. They apply to libraries with no known safe option. */
 export const unlistedOptions: Readonly<Record<'durations' | 'objects' | 'groups' | 'setters', readonly string[]>> = {

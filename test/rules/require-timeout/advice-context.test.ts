@@ -92,3 +92,19 @@ describe('MySQL', () => {
     expect(await messageOf(code, { mysql2: '^3.0.0' })).toContain('cleared afterwards, and then suppress this finding');
   });
 });
+
+describe('a race around each call', () => {
+  const SUPPRESS = 'and then suppress this finding';
+
+  it('needs a suppression if no call on the client is seen', async () => {
+    const code = `import { createKeyv } from '@keyv/redis'; import { CacheModule } from '@nestjs/cache-manager';
+      export const cache = CacheModule.register({ stores: [createKeyv(process.env.REDIS_URL)] });`;
+    expect(await messageOf(code, { '@keyv/redis': '^4.4.0' })).toContain(SUPPRESS);
+  });
+
+  it('needs none if it can clear the finding', async () => {
+    const code = `import { createClient } from 'redis'; const redis = createClient({ url: 'redis://cache' });
+      export const read = (key) => redis.get(key);`;
+    expect(await messageOf(code, { redis: '^4.7.0' })).toMatch(/Promise\.race.+cleared afterwards\./);
+  });
+});

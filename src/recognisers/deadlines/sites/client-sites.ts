@@ -2,7 +2,7 @@
 import type { DeadlineFacts } from '../../../catalog/schema.ts';
 import { unitsInScope } from '../../../link/callgraph/index.ts';
 import { methodCalls, type FileUnit } from '../../../link/ir/index.ts';
-import type { Deadline, DeadlineSite } from '../../../link/program-facts.ts';
+import type { Deadline, DeadlineSite, Remedy } from '../../../link/program-facts.ts';
 import { creationOptions, optionAt, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
 import { withNotes } from '../advice/preconditions.ts';
@@ -47,7 +47,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const listed = callee.library.kinds[callee.on?.kind ?? '']?.listed;
   const ofModule = listed && deadlineFacts(callee.library, listed);
   const advised: Advised = ofModule ? { ...ref, injected: injectedRequests(program, ref.unit, ref.call.span) } : ref;
-  const remedy = remedyFor(program, facts, advised, operation.options);
+  const remedy = withSuppression(remedyFor(program, facts, advised, operation.options), uses);
   const own = clientDeadline(program, client, facts, uses);
   const deadline = (ofModule && own.kind === 'none' ? deadlineFromDefaults(program, ofModule, advised.injected ?? []) : undefined) ?? own;
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
@@ -69,6 +69,12 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     related: relatedCalls(requests, 'used here'),
   };
   return withBlockingRead(program, withCallsLeft(program, site, uses), uses);
+}
+
+/** A race around each call cannot clear the finding of a client whose calls are not seen, such as a store behind a cache or a NestJS module. */
+function withSuppression(remedy: Remedy, uses: readonly ClientUse[]): Remedy {
+  const advisesRace = remedy.noSafeOption !== undefined;
+  return advisesRace && uses.length === 0 ? { ...remedy, fix: `${remedy.fix}, and then suppress this finding` } : remedy;
 }
 
 /** A pool whose query timeout is left to its URL may also lack the limit that only an option can set. */
