@@ -69,7 +69,7 @@ export const writeCures = {
   currentState: {
     fix: `In a transaction, lock the customer with \`FOR UPDATE\` on a row that already exists, or with \`pg_advisory_xact_lock\`. Then fetch their current subscriptions from the provider, with a short timeout. Store that state, not the event's, in the same transaction. ${EVERY_FETCH}`,
     variants: {
-      anyStore: `Take a lock for the record, then fetch its current state from the provider, with a short timeout, and store that before you release the lock. For a customer's plan, lock the customer and fetch all their subscriptions. ${EVERY_FETCH}`,
+      anyStore: `Take a lock for the record, then fetch its current state from the provider, with a short timeout, and store that before you release the lock. If the lock expires, time it by the store's own clock, and write only while you still hold it. For a customer's plan, lock the customer and fetch all their subscriptions. ${EVERY_FETCH}`,
       record: `In a transaction, lock the record with \`FOR UPDATE\` if its row already exists, or with \`pg_advisory_xact_lock\`. Then fetch its current state from the provider, with a short timeout, and store that before you commit. For a customer's plan, fetch all their subscriptions. ${EVERY_FETCH}`,
     },
     condition:

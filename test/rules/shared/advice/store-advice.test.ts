@@ -139,3 +139,31 @@ it.each([
       if (event.type === 'customer.subscription.updated') await ${write}; }`;
   expect(await fixesOf(code, 'no-wall-clock-ordering')).toEqual([expect.stringContaining(cures.currentState.variants[variant])]);
 });
+
+it.each([
+  ["the store's clock", "$expr: { $lt: ['$billingLockedUntil', '$$NOW'] }", "{ $add: ['$$NOW', 30000] }", []],
+  ['the local clock', 'billingLockedUntil: { $lt: new Date() }', 'new Date(Date.now() + 30000)', ['no-wall-clock-lease']],
+])('a lock in MongoDB against late events is timed by %s', async (_clock, isFree, expiry, rules) => {
+  const code = `import { randomUUID } from 'node:crypto'; import Stripe from 'stripe'; import { MongoClient } from 'mongodb';
+    const stripe = new Stripe(key, { timeout: 5000 });
+    const members = new MongoClient(url, { timeoutMS: 5000 }).db().collection('members');
+    export async function handle(event: Stripe.Event) {
+      if (event.type !== 'customer.subscription.updated') return;
+      const { customer } = event.data.object;
+      const lockOwner = randomUUID();
+      const lock = await members.updateOne({ customer, ${isFree} }, [{ $set: { lockOwner, billingLockedUntil: ${expiry} } }]);
+      if (lock.matchedCount === 0) throw new Error('locked');
+      try {
+        const { data } = await stripe.subscriptions.list({ customer });
+        const write = await members.updateOne({ customer, lockOwner }, { $set: { status: data[0]?.status ?? 'canceled' } });
+        if (write.matchedCount === 0) throw new Error('the lock was lost');
+      } finally {
+        await members.updateOne({ customer, lockOwner }, { $set: { billingLockedUntil: new Date(0) } });
+      }
+    }`;
+  const files = new Map([
+    ['package.json', JSON.stringify({ name: 'service', dependencies: { mongodb: '^6.11.0', stripe: '^18.0.0' } })],
+    ['service.ts', code],
+  ]);
+  expect((await findingsOf(files, {})).map(({ rule }) => rule)).toEqual(rules);
+});
