@@ -80,15 +80,8 @@ function judge(site: CheckThenAct): SiteVerdict<MessageId> {
     ...(kind === 'limit' ? [] : [{ location: movement.location, message: `${value} moves here` }]),
   ];
   const [fix, ...notes] = adviceFor(site);
-  // The key that the other rule asks for also ends this race.
-  const yieldsTo = { rules: ['require-idempotency-key'], at: [movement.location], messageId: 'paidByRoute' };
   const advice = withMethod(fill(fix, { field }), site.methodChange);
-  return breaks(
-    location,
-    kind,
-    { callee, field, movement: movement.callee, value, advice },
-    { related, notes, ...(movement.value === 'money' && { yieldsTo }) },
-  );
+  return breaks(location, kind, { callee, field, movement: movement.callee, value, advice }, { related, notes });
 }
 
 /** A method that does not test its filter as it writes defeats every other advice. */

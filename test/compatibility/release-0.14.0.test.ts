@@ -17,7 +17,6 @@ const lineAt = ({ at }: { at: { path: string; line: number } }) => `${at.path}:$
 const outline = ({ findings }: CheckReport) =>
   findings.map(({ rule, messageId, location, fingerprint, suppression }) => ({ rule, messageId, location, fingerprint, suppression }));
 
-const RACE = 'no-check-then-act';
 /** Wrong findings: one is a hotspot now, and two are gone. */
 const CORRECTED = ['src/clocks.js:16', 'src/members.js:24', 'src/peers.js:4'];
 const ADDED = [
@@ -35,8 +34,8 @@ it("has files that are valid by today's schemas", () => {
 });
 
 it('keeps the rule, message id, range, fingerprint and ignore comment of each finding that remains, also of one that is low now', async () => {
-  const remaining = outline(releasedCheck).filter((finding) => finding.rule !== RACE && !CORRECTED.includes(lineOf(finding)));
-  expect(remaining.filter(({ suppression }) => suppression !== undefined).map(lineOf)).toEqual(['src/peers.js:10']);
+  const remaining = outline(releasedCheck).filter((finding) => !CORRECTED.includes(lineOf(finding)));
+  expect(remaining.filter(({ suppression }) => suppression !== undefined).map(lineOf)).toEqual(['src/money.js:23', 'src/peers.js:10']);
   expect(outline(await checkJson(copyOfService(), '--no-baseline'))).toEqual(expect.arrayContaining(remaining));
 });
 
@@ -52,7 +51,7 @@ it('keeps the rule, range, fingerprint and state of each hotspot that remains', 
 
   // A new kind of finding reopens the first. The next two have become one finding, and the last is a request for a token.
   const states = new Map(placesOf(today).map(({ id, state }) => [id, state]));
-  const changed = placesOf(released).filter(({ id, state, at }) => states.get(id) !== state && lineAt({ at }) !== 'src/money.js:23');
+  const changed = placesOf(released).filter(({ id, state }) => states.get(id) !== state);
   expect(changed.map(lineAt)).toEqual(['src/money.js:5', 'src/clocks.js:11', 'src/clocks.js:11', 'src/members.js:8']);
 });
 
@@ -67,11 +66,11 @@ it('has a baseline that leaves only the new findings, also once pruned, and pass
 
 it('gets the stored key and traits, with the route, for each finding that remains', async () => {
   interface Baseline {
-    findings: { rule: string; fingerprint: string; traits: { route?: string } }[];
+    findings: { fingerprint: string; traits: { route?: string } }[];
   }
   const corrected = releasedCheck.findings.filter((finding) => CORRECTED.includes(lineOf(finding))).map(({ fingerprint }) => fingerprint);
   const { findings: stored } = readJson('studio/fallacies-baseline.json') as Baseline;
-  const remaining = stored.filter(({ rule, fingerprint }) => rule !== RACE && !corrected.includes(fingerprint));
+  const remaining = stored.filter(({ fingerprint }) => !corrected.includes(fingerprint));
   expect(new Set(remaining.map(({ traits }) => traits.route)).size).toBeGreaterThan(1);
 
   const root = copyOfService();
@@ -116,6 +115,14 @@ it('applies the dismissal, the cover and the owner of findings that are low now'
   ]);
 });
 
+it('applies the dismissal and the owner of a race whose payment has a finding of its own now', async () => {
+  const { triage } = await review(copyOfService());
+  expect(triage.filter(({ target }) => ['src/money.js:6', 'src/money.js:14'].includes(target && lineAt(target)))).toMatchObject([
+    { status: 'applied', owner: 'payments' },
+    { status: 'applied', dismissed: 'The gateway runs one release at a time' },
+  ]);
+});
+
 it('gives a yes to the finding that asks the same, and asks again where a new kind of finding asks more', async () => {
   const { triage, hotspotAnswers } = await review(copyOfService());
   const dismissed = triage
@@ -128,9 +135,7 @@ it('gives a yes to the finding that asks the same, and asks again where a new ki
 
 it('takes only new findings for new since its outcome or its report', async () => {
   const { conclusion, changes } = await reviewSinceRelease(copyOfService());
-  const newSinceOutcome = conclusion.meeting.since.problems
-    .filter(({ id }) => id !== 'check-then-act')
-    .flatMap(({ places }) => places.map(lineAt));
+  const newSinceOutcome = conclusion.meeting.since.problems.flatMap(({ places }) => places.map(lineAt));
   expect(newSinceOutcome.filter((line) => !ADDED.includes(line))).toEqual([]);
   expect(newSinceOutcome).toContain('src/money.js:29');
   expect(conclusion.meeting.since.fixed).toBe(1);

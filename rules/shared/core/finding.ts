@@ -93,8 +93,6 @@ export interface TimeoutGroup {
 export interface YieldsTo {
   readonly rules: readonly string[];
   readonly at: readonly Location[];
-  /** Set if only one kind of finding has the same cause. */
-  readonly messageId?: string;
 }
 
 /** A judgement that breaks, as the hosts and reports get it. */

@@ -8,7 +8,6 @@ export const YIELDING_FROM_ELSEWHERE: Readonly<Partial<Record<string, readonly s
   'no-ineffective-timeout': ['require-timeout'],
   'no-wall-clock-id': ['no-wall-clock-ordering'],
   'no-wall-clock-lease': ['no-wall-clock-id', 'no-wall-clock-ordering'],
-  'require-idempotency-key': ['no-check-then-act'],
   'require-lock-owner-check': ['require-fencing'],
   'require-lock-ttl': ['require-lock-ttl'],
 };
@@ -19,7 +18,6 @@ const SHARING_CAUSES: readonly (readonly string[])[] = [
   ['no-ineffective-timeout', 'require-timeout'],
   ['no-wall-clock-id', 'no-wall-clock-lease', 'no-wall-clock-ordering'],
   ['no-early-ack', 'no-floating-publish', 'no-swallowed-remote-error'],
-  ['no-check-then-act', 'require-idempotency-key'],
   ['no-dual-write', 'no-remote-call-in-transaction'],
   ['no-nested-retry', 'require-backoff', 'require-retry-limit'],
 ];
@@ -69,7 +67,6 @@ function primaryFor({ yieldsTo, severity }: Judgement, byLocation: ReadonlyMap<s
   if (!yieldsTo) return undefined;
   return yieldsTo.rules
     .flatMap((rule) => yieldsTo.at.map((location) => byLocation.get(keyOf(rule, location))))
-    .filter((found) => yieldsTo.messageId === undefined || found?.messageId === yieldsTo.messageId)
     .find((found) => found !== undefined && (found.severity !== 'low' || severity === 'low'));
 }
 

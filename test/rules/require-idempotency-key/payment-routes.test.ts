@@ -114,9 +114,15 @@ describe('a route that pays out', () => {
   const PAY = 'await stripe.transfers.create({ amount: gig.fee, destination: gig.account });';
   const CLOSE = `await pool.query("UPDATE gigs SET status = 'closed' WHERE id = $1", [gig.id]);`;
 
-  it('gets one finding, which stands for the race too', async () => {
-    expect((await check(route(TEST + PAY + CLOSE), ['no-check-then-act'])).ids).toEqual(['status']);
-    const { findings, hotspots } = await check(route(TEST + PAY + CLOSE), [RULE, 'no-check-then-act']);
+  it('keeps the finding on its race, and a stable key ends both', async () => {
+    const both = [RULE, 'no-check-then-act'];
+    const keyed = PAY.replace('})', () => '}, { idempotencyKey: `release-${gig.id}` })');
+    expect((await check(route(TEST + PAY + CLOSE), both)).ids).toEqual(['paidByRoute', 'status']);
+    expect((await check(route(TEST + keyed + CLOSE), both)).ids).toEqual([]);
+  });
+
+  it('gets one finding, with advice for a route', async () => {
+    const { findings, hotspots } = await check(route(TEST + PAY + CLOSE), [RULE]);
     expect(findings).toMatchObject([{ messageId: 'paidByRoute', severity: 'high', stakes: 'money' }]);
     expect(findings[0]?.message).toMatch(/use it in every route that makes this payment.*definite decline.*24 hours/);
     expect(findings[0]?.message).not.toContain('schedule');
