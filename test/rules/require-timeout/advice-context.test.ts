@@ -104,7 +104,7 @@ describe('a race around each call', () => {
 
   it('needs none if it can clear the finding', async () => {
     const code = `import { createClient } from 'redis'; const redis = createClient({ url: 'redis://cache' });
-      export const read = (key) => redis.get(key);`;
+      await redis.connect(); export const read = (key) => redis.get(key);`;
     expect(await messageOf(code, { redis: '^4.7.0' })).toMatch(/Promise\.race.+cleared afterwards\./);
   });
 });
