@@ -15,8 +15,9 @@ export interface ReplacedQuestion {
   readonly ofOtherRules?: readonly string[];
 }
 
-/** The findings of `require-idempotency-key` on work that arrives twice, and on a call that is made again. */
+/** The findings of `require-idempotency-key` on work that arrives twice. */
 const REPEATED_WORK = ['webhook', 'webhookD1', 'movesValue', 'overlap', 'unattended'];
+/** Its findings on a call that is made again. */
 const REPEATED_CALL = ['none', 'redelivered', 'perAttempt', 'constant', 'misplaced', 'outsideStep', 'unasked'];
 
 export const REPLACED_QUESTIONS: readonly ReplacedQuestion[] = [

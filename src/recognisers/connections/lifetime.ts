@@ -59,7 +59,7 @@ function isClosedByEachOpener(program: Program, client: Client): boolean {
 /** The calls that the client is returned to: `dial()`, and also `retry(dial)`. */
 function nextHolders(program: Program, client: Client, holder: CallRef): readonly CallRef[] {
   const returned = returnedIds(functionBody(holder.unit, holder.call.function));
-  const handsOn = holdClient(program, client, holder, returned) && !isStored(holder);
+  const handsOn = anyHoldsClient(program, client, holder, returned) && !isStored(holder);
   return handsOn ? triggersOf(program, functionOf(holder)) : [];
 }
 
@@ -68,11 +68,11 @@ function stores(program: Program, client: Client, holder: CallRef): boolean {
   const { unit, call } = holder;
   const decorators = frameworksUsedBy(program, unit).flatMap(({ routing }) => Object.keys(routing?.decorators ?? {}));
   const decorations = callsWithin(unit, call.function).filter((one) => decorators.includes(unit.methodName(one)));
-  return holdClient(program, client, holder, [...valuesStoredBy(holder), ...decorations.flatMap((one) => argumentIds(one))]);
+  return anyHoldsClient(program, client, holder, [...valuesStoredBy(holder), ...decorations.flatMap((one) => argumentIds(one))]);
 }
 
 /** Whether one of the values is the client, contains it, or needs it open: a channel made from it, or a function that calls it. */
-function holdClient(program: Program, client: Client, { unit, call }: CallRef, ids: readonly ValueId[]): boolean {
+function anyHoldsClient(program: Program, client: Client, { unit, call }: CallRef, ids: readonly ValueId[]): boolean {
   const fromHolder = spreadOf(program, { ...client, unit, call });
   const callsClient = (value: Value): boolean =>
     value.kind === 'function' && callsWithin(unit, value.function).some((one) => fromHolder.has(unit, unit.receiverId(one)));

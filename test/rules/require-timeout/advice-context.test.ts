@@ -96,10 +96,16 @@ describe('MySQL', () => {
 describe('a race around each call', () => {
   const SUPPRESS = 'and then suppress this finding';
 
-  it('needs a suppression if no call on the client is seen', async () => {
+  it('needs a suppression if only a library calls the client', async () => {
     const code = `import { createKeyv } from '@keyv/redis'; import { CacheModule } from '@nestjs/cache-manager';
       export const cache = CacheModule.register({ stores: [createKeyv(process.env.REDIS_URL)] });`;
     expect(await messageOf(code, { '@keyv/redis': '^4.4.0' })).toContain(SUPPRESS);
+  });
+
+  it('needs none where the calls may be in a file that was not read', async () => {
+    const code =
+      "import { createClient } from 'redis'; export const redis = createClient({ url: 'redis://cache' }); await redis.connect();";
+    expect(await messageOf(code, { redis: '^4.7.0' })).toMatch(/Promise\.race.+cleared afterwards\./);
   });
 
   it('needs none if it can clear the finding', async () => {

@@ -47,7 +47,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const listed = callee.library.kinds[callee.on?.kind ?? '']?.listed;
   const ofModule = listed && deadlineFacts(callee.library, listed);
   const advised: Advised = ofModule ? { ...ref, injected: injectedRequests(program, ref.unit, ref.call.span) } : ref;
-  const remedy = withSuppression(remedyFor(program, facts, advised, operation.options), uses);
+  const remedy = withSuppression(remedyFor(program, facts, advised, operation.options), client, uses);
   const own = clientDeadline(program, client, facts, uses);
   const deadline = (ofModule && own.kind === 'none' ? deadlineFromDefaults(program, ofModule, advised.injected ?? []) : undefined) ?? own;
   if (deadline.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
@@ -71,10 +71,11 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   return withBlockingRead(program, withCallsLeft(program, site, uses), uses);
 }
 
-/** A race around each call cannot clear the finding of a client whose calls are not seen, such as a store behind a cache or a NestJS module. */
-function withSuppression(remedy: Remedy, uses: readonly ClientUse[]): Remedy {
+/** A race cannot clear the finding of a client that is called only by its library, such as a store behind a cache or a NestJS module. */
+function withSuppression(remedy: Remedy, { value }: Client, uses: readonly ClientUse[]): Remedy {
   const advisesRace = remedy.noSafeOption !== undefined;
-  return advisesRace && uses.length === 0 ? { ...remedy, fix: `${remedy.fix}, and then suppress this finding` } : remedy;
+  const hasNoCalls = uses.length === 0 && Object.keys(value.library.kinds[value.kind] ?? {}).length === 0;
+  return advisesRace && hasNoCalls ? { ...remedy, fix: `${remedy.fix}, and then suppress this finding` } : remedy;
 }
 
 /** A pool whose query timeout is left to its URL may also lack the limit that only an option can set. */
