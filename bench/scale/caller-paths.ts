@@ -1,7 +1,7 @@
 const CALLS_PER_LEVEL = 10;
 
 const UPDATE = `import { Pool } from 'pg';
-const pool = new Pool({ query_timeout: 5000, connectionTimeoutMillis: 5000 });
+const pool = new Pool({ query_timeout: 5000, connectionTimeoutMillis: 5000 }).on('error', console.error);
 
 async function step0(id: string, amount: number) {
   const { rows } = await pool.query('SELECT points FROM cards WHERE id = $1', [id]);

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeFiles } from '../../bench/rewrites/write-files.ts';
+import { callerPaths } from '../../bench/scale/caller-paths.ts';
 import { DATABASE_SHAPES } from '../../bench/scale/database-shapes.ts';
 import { ties } from '../../bench/scale/pairs.ts';
 import { recursiveClients } from '../../bench/scale/repeated-searches.ts';
@@ -55,4 +56,9 @@ it('cites ten readers of a tie, and keeps the files of all for --changed', async
   const { findings, judgements } = await analyse({ root: scratch(ties(12)), contexts: ['server'], rules: ['no-wall-clock-ordering'] });
   expect(findings.map(({ related }) => related.length)).toEqual(Array(12).fill(10));
   expect(judgements.find(({ messageId }) => messageId === 'tie')?.usedIn).toHaveLength(12);
+});
+
+it('has one finding of any rule on many call paths, as the benchmark of a review expects', async () => {
+  const { findings } = await analyse({ root: scratch({ 'package.json': MANIFEST, 'index.ts': callerPaths(2) }), preset: 'all' });
+  expect(findings.map(({ rule }) => rule)).toEqual(['no-lost-update']);
 });
