@@ -8,3 +8,4 @@ export { queryTexts } from './query-texts.ts';
 export { parameterOptions } from './sql-parameters.ts';
 export * from './worker-bindings.ts';
 export { forLoneClient, poolWaitNote } from './shared/pg-advice.ts';
+export { otherUrlTimeouts, postgresSession } from './shared/connection-urls.ts';

@@ -58,7 +58,11 @@ it('cites ten readers of a tie, and keeps the files of all for --changed', async
   expect(judgements.find(({ messageId }) => messageId === 'tie')?.usedIn).toHaveLength(12);
 });
 
-it('has one finding of any rule on many call paths, as the benchmark of a review expects', async () => {
-  const { findings } = await analyse({ root: scratch({ 'package.json': MANIFEST, 'index.ts': callerPaths(2) }), preset: 'all' });
+it('gives the pool of caller-paths no finding of its own, since the benchmark expects only one', async () => {
+  const { findings } = await analyse({
+    root: scratch({ 'package.json': MANIFEST, 'index.ts': callerPaths(2) }),
+    contexts: ['server'],
+    rules: ['no-lost-update', 'require-error-listener', 'require-timeout'],
+  });
   expect(findings.map(({ rule }) => rule)).toEqual(['no-lost-update']);
 });

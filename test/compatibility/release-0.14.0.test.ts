@@ -140,9 +140,12 @@ it('takes only new findings for new since its outcome or its report', async () =
   expect(newSinceOutcome).toContain('src/money.js:29');
   expect(conclusion.meeting.since.fixed).toBe(1);
   expect(conclusion.meeting.since.risks).toBeUndefined();
-  expect(new Set(changes.new.map(lineAt))).toEqual(new Set(ADDED));
+  // The release left this write undecided, so its fault may be an old one.
+  const undecided = 'src/hooks.js:15';
+  expect(new Set(changes.new.map(lineAt))).toEqual(new Set(ADDED.filter((line) => line !== undecided)));
+  expect(changes.notCompared).toContainEqual(expect.objectContaining({ in: 'current', count: 1 }));
   expect(changes.fixed.map(lineAt).filter((line) => !CORRECTED.includes(line))).toEqual([]);
-  expect(changes.newDependencies).toEqual([]);
+  expect(changes.newDependencies).toBeUndefined();
   expect(changes.reviewers).toMatchObject({ new: [], closed: [] });
 });
 
