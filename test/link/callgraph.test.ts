@@ -55,6 +55,35 @@ describe('edges', () => {
     expect(labels('load')).toEqual(['resolved']);
   });
 
+  test('calls by name keep the order of the source, and each counts once', () => {
+    const { program, fn } = graphOf(
+      `function loadOpenOrders() {}
+      const own = { loadOpenOrders };
+      export function run(store, flag) {
+        store.loadOpenOrders();
+        loadOpenOrders();
+        (flag ? own : store).loadOpenOrders();
+        store.loadOpenOrders();
+      }`,
+      'loadOpenOrders',
+    );
+    const labels = callersByName(program, fn.unit, fn.function).map(({ label }) => label);
+    expect(labels).toEqual(['name-matched', 'resolved', 'resolved', 'name-matched']);
+  });
+
+  test('functions of one name have their own callers, and ten times as many take at most twelve times the steps', () => {
+    const stepsFor = (count: number): number => {
+      const paths = Array.from({ length: count }, (_, index) => `job${String(index)}.ts`);
+      const program = programOf(Object.fromEntries(paths.map((path) => [path, 'export function run() {} run();'])));
+      for (const unit of paths.flatMap((path) => program.unit(path) ?? [])) {
+        const ids = unit.facts.functions.filter(({ name }) => name === 'run').map(({ id }) => id);
+        expect(ids.flatMap((id) => callersByName(program, unit, id)).map((edge) => edge.unit.path)).toEqual([unit.path]);
+      }
+      return program.effort.spent.total;
+    };
+    expect(stepsFor(200)).toBeLessThanOrEqual(12 * stepsFor(20));
+  });
+
   test('a callback edge adds no depth', () => {
     const { program, fn } = graphOf('function a(ids) { ids.map(function target() {}); } function main() { a([]); }');
     const edges = (at: FunctionRef): readonly CallEdge[] => [callbackEdgeOf(at) ?? callersOf(program, at)].flat();
