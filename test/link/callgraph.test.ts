@@ -84,6 +84,14 @@ describe('edges', () => {
     expect(stepsFor(200)).toBeLessThanOrEqual(12 * stepsFor(20));
   });
 
+  test('each guessed call costs a step for each function of its name', () => {
+    const classes = Array.from({ length: 50 }, (_, index) => `class C${String(index)} { loadOpenOrders(store) { store.loadOpenOrders(); } }`);
+    const { program, fn } = graphOf(classes.join('\n'), 'loadOpenOrders');
+    const namesakes = fn.unit.facts.functions.filter(({ name }) => name === 'loadOpenOrders');
+    expect(namesakes.flatMap(({ id }) => callersByName(program, fn.unit, id))).toHaveLength(2500);
+    expect(program.effort.spent.total).toBeGreaterThanOrEqual(2500);
+  });
+
   test('a callback edge adds no depth', () => {
     const { program, fn } = graphOf('function a(ids) { ids.map(function target() {}); } function main() { a([]); }');
     const edges = (at: FunctionRef): readonly CallEdge[] => [callbackEdgeOf(at) ?? callersOf(program, at)].flat();
