@@ -85,7 +85,10 @@ describe('edges', () => {
   });
 
   test('each guessed call costs a step for each function of its name', () => {
-    const classes = Array.from({ length: 50 }, (_, index) => `class C${String(index)} { loadOpenOrders(store) { store.loadOpenOrders(); } }`);
+    const classes = Array.from(
+      { length: 50 },
+      (_, index) => `class C${String(index)} { loadOpenOrders(store) { store.loadOpenOrders(); } }`,
+    );
     const { program, fn } = graphOf(classes.join('\n'), 'loadOpenOrders');
     const namesakes = fn.unit.facts.functions.filter(({ name }) => name === 'loadOpenOrders');
     expect(namesakes.flatMap(({ id }) => callersByName(program, fn.unit, id))).toHaveLength(2500);
