@@ -31,6 +31,10 @@ const FALLS_SHORT: Readonly<Record<string, readonly string[]>> = {
   // Hotspots: MikroORM's claim, as above.
   'confirmed-id-recorded-once': ['mikro-orm'],
   'confirmed-id-same-in-webhook': ['mikro-orm'],
+  // A success route is judged only for an addition, and the direction of a change in Redis is not read.
+  'confirmed-no-guard': ['redis'],
+  'confirmed-id-recorded-after': ['redis'],
+  'confirmed-id-commits-first': ['redis'],
   // The ids and keys of two routes are not compared. MikroORM gets the hotspot on its claim.
   'confirmed-id-other-in-webhook': everywhere('confirmed-id-other-in-webhook').filter((store) => store !== 'mikro-orm'),
   'payout-key-for-each-route': everywhere('payout-key-for-each-route'),
