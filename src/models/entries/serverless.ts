@@ -8,7 +8,7 @@ import { filesMentioning, serverPlacesOf, unitsOf, type Program } from '../../li
 import { conventionCalls } from './convention-calls.ts';
 import { conventionExports } from './convention-exports.ts';
 import type { DeliveredEntry } from './delivery.ts';
-import { functionsDeployedFrom } from './deployed-functions.ts';
+import { functionsDeployedFrom, isLeftOutOfManifest } from './deployed-functions.ts';
 import { entriesIn, type Entry } from './entries.ts';
 import { exportedHandlers, type ExportedHandler } from './exported-handlers.ts';
 import { handlerPlaces } from './route-files.ts';
@@ -107,13 +107,14 @@ export function workerHandlers(program: Program, unit: FileUnit): readonly Expor
   );
 }
 
-/** An export that a manifest names, or `export const handler` in code that is written for Lambda. */
+/** An export that a manifest names. Where none says otherwise, also `export const handler` in code that is written for Lambda. */
 function lambdaFunctions(program: Program, unit: FileUnit): readonly ServerlessEntry[] {
   const deployed = functionsDeployedFrom(program, unit.path).map(({ exported }) => exported);
   const importsLambda = unit.facts.imports.some(({ specifier }) => lambdaPackages.includes(specifier));
+  const looksLikeHandler = (name: string): boolean =>
+    importsLambda ? LAMBDA_EXPORT.test(name) : name === 'handler' && serverlessHostOf(program, unit.path).dependsOnLambda;
   const isHandler = (name: string): boolean =>
-    deployed.includes(name) ||
-    (importsLambda ? LAMBDA_EXPORT.test(name) : name === 'handler' && serverlessHostOf(program, unit.path).dependsOnLambda);
+    deployed.includes(name) || (looksLikeHandler(name) && !isLeftOutOfManifest(program, unit.path));
   return exportedHandlers(program, unit, isHandler)
     .filter(answersByPromise)
     .map(({ span, handlers }) => ({ span, handlers, delivery: awsLambda, keepAlive: undefined }));
