@@ -1,6 +1,6 @@
 /** Conditions that tell a developer's machine from a deployment: `process.env.NODE_ENV === 'development'`. */
 import type { BranchRegion, ValueId } from '../../extract/file-facts.ts';
-import { DEVELOPMENT_FLAG, NODE_ENV_NAME } from '../heuristics/development-mode.ts';
+import { DEVELOPMENT_FLAG, LOCAL_RUNNER_VARIABLE, NODE_ENV_NAME } from '../heuristics/development-mode.ts';
 import { limits } from '../query/limits.ts';
 import type { Ref } from '../values/abstract.ts';
 import { isNegation } from './negation.ts';
@@ -30,10 +30,12 @@ function whenDeployed(unit: FileUnit, id: ValueId, depth: number, resolve?: Impo
       const source = resolve?.({ unit, id });
       return source && whenDeployed(source.unit, source.id, depth + 1, resolve);
     }
+    case 'member':
+      return isSetByLocalRunner(unit, id) ? false : undefined;
     case 'unary':
       return isNegation(value) ? not(whenDeployed(unit, value.operand, depth + 1, resolve)) : undefined;
     case 'binary':
-      return compared(value.operator, isProduction(unit, value.left, value.right) ?? isProduction(unit, value.right, value.left));
+      return compared(value.operator, areEqual(unit, value.left, value.right) ?? areEqual(unit, value.right, value.left));
     case 'choice':
       return joined(
         value.operator,
@@ -60,12 +62,22 @@ function joined(operator: string | undefined, parts: readonly (boolean | undefin
   return parts.includes(undefined) ? undefined : !deciding;
 }
 
-function isProduction({ facts: { values } }: FileUnit, variable: ValueId, constant: ValueId): boolean | undefined {
+function isSetByLocalRunner(unit: FileUnit, id: ValueId): boolean {
+  const variable = unit.value(id);
+  if (variable?.kind !== 'member' || !LOCAL_RUNNER_VARIABLE.test(String(variable.property))) return false;
+  const holder = unit.value(variable.object);
+  return holder?.kind === 'member' && holder.property === 'env';
+}
+
+/** Whether the variable has that value in a deployment. */
+function areEqual(unit: FileUnit, variable: ValueId, constant: ValueId): boolean | undefined {
+  const { values } = unit.facts;
   const text = values[constant];
   const given = values[variable];
   const hasDefault = given?.kind === 'choice' && (given.operator === '??' || given.operator === '||');
   const asked = hasDefault ? values[given.options[0]] : given;
   if (text?.kind !== 'constant' || typeof text.value !== 'string') return undefined;
+  if (text.value === 'true' && isSetByLocalRunner(unit, variable)) return false;
   return asked?.kind === 'member' && typeof asked.property === 'string' && NODE_ENV_NAME.test(asked.property)
     ? STAGES.get(text.value)
     : undefined;

@@ -11,7 +11,7 @@ import { platformLimitOf } from './platform-limit.ts';
 import { isNonAtomic } from './primitives/atomicity.ts';
 import { ignoredFlagsOf } from './primitives/ignored-flags.ts';
 import { renewsItself, ttlOf } from './primitives/ttl.ts';
-import { lockPurposeOf, withUnknownPurpose } from './purpose.ts';
+import { isLongMarker, lockPurposeOf, withUnknownPurpose } from './purpose.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
@@ -69,7 +69,8 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
   const site = purpose === undefined ? withUnknownPurpose(lock, primitive) : lock;
   const { open, ...section } = site.section;
   const isNoThrottle = open === true && (needsExclusion(primitive, section) || ignoresFencingToken(program, ref, section));
-  return isNoThrottle ? { ...site, section } : site;
+  if (isNoThrottle) return { ...site, section };
+  return purpose === undefined && isLongMarker(program, ref, primitive, ttl) ? { ...lock, purpose: 'cooldown' } : site;
 }
 
 /** Messages must not name a library that is only a stand-in for an unresolved client. */

@@ -44,14 +44,30 @@ function isMeantToStay(program: Program, ref: CallRef, acquisition: Acquisition,
   // The key is never released on success, so these releases only let failed work be retried.
   if (releasesInFunction(program, ref, acquisition).length > 0) return true;
   const { primitive } = acquisition;
-  const usesLockApi = primitive.operation.is === 'lock' || primitive.unresolvedHelper !== undefined;
-  if (usesLockApi && keepsHandle(program, ref)) return false;
-  const keyWords = primitive.key === undefined ? '' : keyText(program, primitive.key).words;
-  const names = `${keyWords} ${ref.unit.callName(ref.call)}`;
+  if (usesLockApi(primitive) && keepsHandle(program, ref)) return false;
+  const names = namesOf(program, ref, primitive);
   // `digest:daily`, `sent:42`
   if (TIME_WINDOW_KEY.test(snakeCase(names)) || mentionsDoneMarker(names)) return true;
-  const looksLikeLock = usesLockApi || primitive.row !== undefined || mentionsLock(names) || mentionsInProgress(names);
-  return !looksLikeLock && (mayBePermanentClaim(primitive, ttl) || tellsWhenToReturn(ref, primitive));
+  return !looksLikeLock(primitive, names) && (mayBePermanentClaim(primitive, ttl) || tellsWhenToReturn(ref, primitive));
+}
+
+const HOUR_MS = 3_600_000;
+
+/** For a key that is never released: it lasts so long that it marks something as done, such as a reminder. */
+export function isLongMarker(program: Program, ref: CallRef, primitive: Primitive, ttl: Ttl): boolean {
+  return ttl.kind === 'finite' && (ttl.ms ?? 0) >= HOUR_MS && !looksLikeLock(primitive, namesOf(program, ref, primitive));
+}
+
+function usesLockApi({ operation, unresolvedHelper }: Primitive): boolean {
+  return operation.is === 'lock' || unresolvedHelper !== undefined;
+}
+
+function namesOf(program: Program, { unit, call }: CallRef, { key }: Primitive): string {
+  return `${key === undefined ? '' : keyText(program, key).words} ${unit.callName(call)}`;
+}
+
+function looksLikeLock(primitive: Primitive, names: string): boolean {
+  return usesLockApi(primitive) || primitive.row !== undefined || mentionsLock(names) || mentionsInProgress(names);
 }
 
 const TOO_MANY_REQUESTS = 429;

@@ -20,6 +20,7 @@ import {
 } from '../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../link/values/index.ts';
 import { creationsOf, undecided, usageAt } from '../../models/libraries/index.ts';
+import { readsBundledFile } from '../deadlines/index.ts';
 import { isLog } from '../errors/index.ts';
 import { isIneffectiveCheck } from './ineffective-checks.ts';
 
@@ -39,7 +40,8 @@ export function responsesOf(program: Program, unit: FileUnit): readonly Response
   return sitesAt(unit, operationsIn(program, unit, 'remote-call'), ({ call, callee }) => {
     const ref = { unit, call };
     const report = failureReportOf(program, ref, callee);
-    if (report === undefined || LOCAL_URL.test(knownPrefix(program, argument(program, ref, 0) ?? absent))) return [];
+    if (report === undefined || readsBundledFile(ref, callee.operation)) return [];
+    if (LOCAL_URL.test(knownPrefix(program, argument(program, ref, 0) ?? absent))) return [];
     const state = report.by === 'error' ? stateOfQuery(program, ref, report) : stateOf(program, ref, report);
     return [{ ...usageAt(ref, state), advice: report.members[0] ?? '' }];
   });
