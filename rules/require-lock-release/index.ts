@@ -1,6 +1,6 @@
 import { cures } from '../shared/advice/cures.ts';
 import { quoted } from '../shared/advice/code-names.ts';
-import { breaks, defineRule, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, duration, holds, notApplicable, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LockAcquisition, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'somePaths' | 'gone' | 'never' | 'pooled' | 'pooledUnlock';
@@ -69,7 +69,8 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
     case 'some-paths': {
       const until =
         ttl.kind === 'finite' ? 'until the lock expires' : ttl.kind === 'none' ? 'forever' : 'until the lock expires or its session ends';
-      const data = { what, library: library.title, line: String(release.leak.start.line), until };
+      const expiry = ttl.kind === 'finite' && { expiry: ttl.ms === undefined ? '' : duration(ttl.ms) };
+      const data = { what, library: library.title, line: String(release.leak.start.line), until, ...expiry };
       if (release.onPool === true)
         return breaks(location, 'pooledUnlock', data, {
           notes,

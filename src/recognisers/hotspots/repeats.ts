@@ -5,7 +5,7 @@ import { ALIAS, functionBody, literalProperty, returnedIds, type CallEvent, type
 import type { HotspotSite } from '../../link/program-facts.ts';
 import { argument, calleeText, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
 import { enclosingFunctionAsAttempt, harmOfRepeating, isPayment, mostHarmful, sideEffectOf } from '../../models/side-effects/index.ts';
-import { driversOf } from '../background/index.ts';
+import { driversOf, sendsUnjudgedReference } from '../background/index.ts';
 import { isTask, secondRunOf, workersIn } from '../messaging/index.ts';
 import { defaultRedeliveries, retriesOf } from '../retries/index.ts';
 import { paymentOf } from '../topology/index.ts';
@@ -31,11 +31,13 @@ export function keylessPayments(program: Program, unit: FileUnit): readonly Hots
     const isOverHttp = callee.library.category === 'http';
     const effect = isOverHttp || paymentOf(program, ref, callee) !== undefined ? sideEffectOf(program, ref, callee) : undefined;
     if (effect === undefined || !isPayment(program, effect)) return [];
-    const { outcome, key } = harmOfRepeating(program, effect, enclosingFunctionAsAttempt(ref), []);
+    const attempt = enclosingFunctionAsAttempt(ref);
+    const { outcome, key } = harmOfRepeating(program, effect, attempt, []);
     if (outcome !== 'write') return [];
     const site: HotspotSite = {
       ...siteAt(unit, 'keyless-payment', calleeText(unit, call), call.span),
       ...(isOverHttp && { variant: 'http-payment' }),
+      ...(isOverHttp && sendsUnjudgedReference(program, ref, callee, attempt) && { hasReference: true }),
     };
     if (key !== 'per-attempt' || !isRetriedWithOneKey(program, ref)) return [site];
     const mayBeCalledAgain = driversOf(program, ref).some(({ kind }) => kind === 'request' || kind === 'message');
