@@ -3,12 +3,13 @@ import type { ServiceModel } from '../../src/system/index.ts';
 import { riskKinds } from '../guidelines/risk-kinds.ts';
 import type { AnswersFile, Evidence, FileEntry, RecordScope, ServiceEntries, SystemRisk, TriageEntry } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
-import { findService, ownersOf } from '../scope/scope.ts';
+import { findService, ownersOf, serviceOfCopy } from '../scope/scope.ts';
 import { assignmentOf } from './assignment.ts';
 import { citationsOf } from './cited-code.ts';
 import { meetingOutcome } from './conclusion.ts';
 import { definedFields } from './defined-fields.ts';
 import { coversPlace, isDismissal } from './dismissals.ts';
+import { entriesToConfirm } from './moved-services.ts';
 
 /** The file whose `meeting`, `guidelines` and `triage` are those that count for `service`, or else for the repository. */
 export function countedEntries(written: AnswersFile, service: ServiceModel | undefined, all: readonly ServiceModel[]): AnswersFile {
@@ -64,7 +65,12 @@ function allOf({ meeting, guidelines = [], triage = [] }: Omit<ServiceEntries, '
 export function recordScopeOf(written: AnswersFile, service: ServiceModel | undefined, reviewed: Reviewed): RecordScope | undefined {
   const { meeting, guidelines = [], services: recorded = [] } = written;
   const unused = reviewed.hasSystem ? unusedEntries(recorded, reviewed.allServices) : [];
-  const common = { ...(reviewed.hasPaths && { isPart: true as const }), ...(unused.length > 0 && { unused }) };
+  const toConfirm = entriesToConfirm(written, reviewed);
+  const common = {
+    ...(reviewed.hasPaths && { isPart: true as const }),
+    ...(toConfirm.length > 0 && { toConfirm }),
+    ...(unused.length > 0 && { unused }),
+  };
   if (service !== undefined) {
     const rated = guidelines.filter(({ proposed }) => !proposed).length;
     const repository = { ...(meeting && { meeting: meetingOutcome(meeting) }), rated };
@@ -87,7 +93,12 @@ function unusedEntries(recorded: readonly ServiceEntries[], all: readonly Servic
       return allOf(entries).flatMap((entry) => (counted.includes(entry) ? [] : { entry: entry.at, problem }));
     }
     const [first] = allOf(entries).toSorted((a, b) => a.at.line - b.at.line);
-    const problem = `The entries for ${entries.service} do not count: no service of that name can be reviewed. If it was renamed, change the name after 'for'; otherwise remove them.`;
+    const original = serviceOfCopy(entries.service, all)?.name;
+    const reason =
+      original === undefined
+        ? "no service of that name can be reviewed. If it was renamed, change the name after 'for'"
+        : `it is a development copy of ${original}. If they hold for that, change the name after 'for'`;
+    const problem = `The entries for ${entries.service} do not count: ${reason}; otherwise remove them.`;
     return first ? { entry: first.at, problem } : [];
   });
 }

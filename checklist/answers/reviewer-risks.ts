@@ -19,7 +19,7 @@ import type {
   ReviewerRisk,
   RiskEntry,
 } from '../model/review.ts';
-import { shortId } from '../model/short-id.ts';
+import { hasMadeUpId, shortId } from '../model/short-id.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { findService } from '../scope/scope.ts';
 import { isExpired } from './answer-validity.ts';
@@ -121,12 +121,13 @@ function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFi
   // A fix changes or removes the cited code.
   if (state.outcome?.status === 'fixed') return { ...risk, ...state, ...(clash && { problem: `The risk ${id} ${clash}` }) };
   const { expiredAcceptance, outcome } = state;
+  const name = hasMadeUpId(risk) ? `R${String(number)}` : id;
   const problems = [
     clash && `The risk ${id} ${clash}`,
-    expiredAcceptance && `The acceptance of the risk ${id} expired on ${expiredAcceptance.expires ?? ''}, so the risk is open again.`,
+    expiredAcceptance && `The acceptance of the risk ${name} expired on ${expiredAcceptance.expires ?? ''}, so the risk is open again.`,
     duplicateProblem(entry),
     repeatedRejection(entry, file.risks ?? []),
-    state.proposedOutcome?.status !== 'fixed' && problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${id}`)?.problem,
+    state.proposedOutcome?.status !== 'fixed' && problemOf(entry, `The ${outcome ? `${outcome.status} ` : ''}risk ${name}`)?.problem,
   ].filter(Boolean);
   return { ...risk, ...state, ...(stale && { stale }), ...(problems.length > 0 && { problem: problems.join(' ') }) };
 }

@@ -7,7 +7,8 @@ import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
 
 /** A message that keeps failing is set aside, and none is lost or handled twice at once. */
-export function consumers({ system }: Reviewed): readonly Evidence[] {
+export function consumers(reviewed: Reviewed): readonly Evidence[] {
+  const { system } = reviewed;
   const volatile = system.dependencies.flatMap(({ service, peer }) =>
     peer.store?.inMemory ? [breaks('volatile-broker', peer.store.inMemory, `${peer.name} keeps messages in memory only.`, service)] : [],
   );
@@ -20,7 +21,7 @@ export function consumers({ system }: Reviewed): readonly Evidence[] {
         ...service.consumers
           .filter(({ forwarded }) => forwarded !== true)
           .flatMap((one) => [
-            deadLetter(service, one),
+            deadLetter(service, one, reviewed),
             ...visibility(service, one),
             ...failedItems(service, one),
             ...unprovenWrites(service, one),
@@ -31,8 +32,18 @@ export function consumers({ system }: Reviewed): readonly Evidence[] {
   ];
 }
 
+/** Where the handler acknowledges its failures, only a timeout or a crash brings a message back. */
+export function poisonMessage(service: ServiceModel, consumer: ConsumerModel, { judgements, system }: Reviewed): Evidence {
+  const { at, broker, entry } = consumer;
+  const acknowledgesFailures = judgements
+    .filter(({ rule, verdict, messageId }) => rule === 'no-early-ack' && verdict === 'breaks' && messageId === 'swallowed')
+    .some(({ location }) => system.contextOf?.(location).functions.some((span) => entry?.functions.has(span)));
+  const what = `After a timeout or crash of its handler, ${broker} redelivers a message with no limit and no dead-letter queue.`;
+  return { ...breaks('poison-message', at, describeRedelivery(consumer), service), ...(acknowledgesFailures && { what }) };
+}
+
 /** What happens to a failing message where nothing limits its redelivery. */
-export function describeRedelivery({ broker, topics: [topic], redeliveryMs, trigger }: ConsumerModel): string {
+function describeRedelivery({ broker, topics: [topic], redeliveryMs, trigger }: ConsumerModel): string {
   const remark = trigger?.remark === undefined ? '' : ` ${trigger.remark}`;
   if (trigger?.kind === 'stream') {
     const source = topic === undefined ? broker : `${topic} (${broker})`;
@@ -49,7 +60,7 @@ const NOT_DEAD_LETTERED: Readonly<Partial<Record<NonNullable<ConsumerModel['fail
   unknown: 'was not seen to reject the message',
 };
 
-function deadLetter(service: ServiceModel, consumer: ConsumerModel): Evidence {
+function deadLetter(service: ServiceModel, consumer: ConsumerModel, reviewed: Reviewed): Evidence {
   const { at, broker, redelivery, entry } = consumer;
   const removedBy = redelivery === 'job-options' ? entry && resultOf(entry.work)?.removedBy : undefined;
   if (removedBy !== undefined)
@@ -63,7 +74,7 @@ function deadLetter(service: ServiceModel, consumer: ConsumerModel): Evidence {
     const note = `${broker} deletes a failing ${consumer.topics.join(', ')} message after ${retries} ${retries === 1 ? 'retry' : 'retries'}`;
     return breaks('discarded-message', at, `${note}, with no dead-letter queue.`, service);
   }
-  if (redelivery === 'unlimited') return breaks('poison-message', at, describeRedelivery(consumer), service);
+  if (redelivery === 'unlimited') return poisonMessage(service, consumer, reviewed);
   if (consumer.trigger?.retriesEnd === true && consumer.deadLetter === 'no') {
     return unknown(at, `Lambda discards a ${broker} batch after its last retry; whether records may be lost is not stated.`, service);
   }

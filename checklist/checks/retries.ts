@@ -10,7 +10,7 @@ import { placeOf, siteKey } from '../model/place.ts';
 import type { Evidence, Retry } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
-import { describeRedelivery, unprovenWrites } from './messaging.ts';
+import { poisonMessage, unprovenWrites } from './messaging.ts';
 import { budgetAt } from './safeguards.ts';
 
 /** Every retry has a limit. */
@@ -20,7 +20,7 @@ export function retryLimits(reviewed: Reviewed): readonly Evidence[] {
     ...inMesh(reviewed, 'a limit'),
     ...redelivered(reviewed).map(({ service, consumer }) => {
       const { at, redelivery, broker } = consumer;
-      if (redelivery === 'unlimited') return breaks('poison-message', at, describeRedelivery(consumer), service);
+      if (redelivery === 'unlimited') return poisonMessage(service, consumer, reviewed);
       if (redelivery === 'limited' && consumer.deadLetter !== 'yes') return holds(at, `${broker} limits its redeliveries.`, service);
       if (redelivery === 'limited') return holds(at, `${broker} moves a message that keeps failing to a dead-letter queue.`, service);
       return unknown(at, `How often ${broker} redelivers a message is not known.`, service);
@@ -118,7 +118,7 @@ function redeliveryDelays(reviewed: Reviewed): readonly Evidence[] {
   return redelivered(reviewed).map(({ service, consumer }) => {
     const { at, broker, redelivery, redeliveryMs } = consumer;
     if (redeliveryMs === undefined) return unknown(at, `The delay before ${broker} redelivers a message is not known.`, service);
-    if (redelivery === 'unlimited') return breaks('poison-message', at, describeRedelivery(consumer), service);
+    if (redelivery === 'unlimited') return poisonMessage(service, consumer, reviewed);
     return unknown(at, `${broker} redelivers after a fixed ${duration(redeliveryMs)}, unless the handler changes that.`, service);
   });
 }
@@ -272,7 +272,7 @@ export function retryBudgets(reviewed: Reviewed): readonly Evidence[] {
       .map(({ location }) => budgetAt(reviewed, placeOf(location)) ?? unknown(location, 'This retry was not traced to a dependency.')),
     ...redelivered(reviewed).map(({ service, consumer }) =>
       consumer.redelivery === 'unlimited'
-        ? breaks('poison-message', consumer.at, describeRedelivery(consumer), service)
+        ? poisonMessage(service, consumer, reviewed)
         : unknown(consumer.at, 'Whether this consumer pauses during an outage is not known.', service),
     ),
   ];

@@ -1,7 +1,10 @@
 /** Compares the worst-case duration of each entry point with the time limits of its callers and its platform. */
 import { duration } from '../../rules/shared/core/define-rule.ts';
+import type { Finding } from '../../rules/shared/core/finding.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index.ts';
-import { placeOf, siteKey } from '../model/place.ts';
+import { riskOfRule, type RiskId } from '../guidelines/risk-kinds.ts';
+import { lineKey, placeOf, siteKey } from '../model/place.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from './evidence.ts';
@@ -10,6 +13,7 @@ import { breaks, count, holds, defaultLocationOf, judgedServices, unknown } from
 export function timeLimits(reviewed: Reviewed): readonly Evidence[] {
   const byCallers = callerLimits(reviewed);
   const limitsOf = (entry: EntryModel): readonly TimeLimit[] => [...entry.limits, ...(byCallers.get(entry) ?? [])];
+  const untimed = untimedCalls(reviewed);
   return judgedServices(reviewed)
     .filter(({ calls }) => calls.length > 0)
     .flatMap((service) => {
@@ -19,10 +23,31 @@ export function timeLimits(reviewed: Reviewed): readonly Evidence[] {
       const unlimited = waiting.filter((entry) => limitsOf(entry).length === 0);
       const note = `No time limit was found for ${count(unlimited.length, 'entry point')} of ${service.name}.`;
       return [
-        ...waiting.flatMap((entry) => compare(service, entry, limitsOf(entry))),
+        ...onceForEachCause(
+          waiting.flatMap((entry) => compare(service, entry, limitsOf(entry)).map((site) => atCause(site, entry, untimed))),
+        ),
         ...unlimited.slice(0, 1).map(({ location }) => unknown(location, note, service)),
       ];
     });
+}
+
+/** The findings of missing timeouts, by their place. */
+function untimedCalls({ findings }: Reviewed): ReadonlyMap<string, Finding> {
+  const untimed = findings.filter(({ rule, messageId }) => riskOfRule(rule, messageId) === 'no-timeout');
+  return new Map(untimed.map((finding) => [siteKey(finding.location), finding]));
+}
+
+/** An entry point that waits for a reported call is no further place of that problem. */
+function atCause(site: Evidence, { waitsFor }: EntryModel, untimed: ReadonlyMap<string, Finding>): Evidence {
+  if (site.risk !== 'no-timeout') return site;
+  const [cause] = [...waitsFor].flatMap(({ origin, location, client }) =>
+    [origin, location, client ?? []].flat().flatMap((at) => untimed.get(siteKey(at)) ?? []),
+  );
+  return cause === undefined ? site : { ...site, ...placeOf(cause.location), fingerprint: cause.fingerprint };
+}
+
+function onceForEachCause(sites: readonly Evidence[]): readonly Evidence[] {
+  return [...groupBy(sites, (site) => site.fingerprint ?? `${lineKey(site)} ${site.note}`).values()].map(([first]) => first);
 }
 
 /** Like `timeLimits`, but a call without a timeout is unknown, because there is no inner timeout to compare. */
@@ -59,10 +84,12 @@ function compare(service: ServiceModel, entry: EntryModel, limits: readonly Time
   if (shortest === undefined) return [];
   if (shortest.ms === undefined) return [unknown(location, `For ${name}, ${shortest.what} could not be resolved.`, service)];
   const limit = `${shortest.what} is ${duration(shortest.ms)}`;
-  if (latency?.end === 'unbounded')
-    return [breaks('no-timeout', location, `${name} in ${service.name} waits for a call with no timeout, and ${limit}.`, service)];
-  if (latency !== undefined && latency.ms > shortest.ms)
-    return [breaks('outlives-caller', location, `${name} in ${service.name} can take ${duration(latency.ms)}, but ${limit}.`, service)];
+  const fails = (risk: RiskId, deed: string): readonly Evidence[] => {
+    const site = breaks(risk, location, `${name} in ${service.name} ${deed}.`, service);
+    return [service.presumed?.has(location.path) === true ? { ...site, what: `${name} ${deed}.` } : site];
+  };
+  if (latency?.end === 'unbounded') return fails('no-timeout', `waits for a call with no timeout, and ${limit}`);
+  if (latency !== undefined && latency.ms > shortest.ms) return fails('outlives-caller', `can take ${duration(latency.ms)}, but ${limit}`);
   if (latency?.end !== 'known') return [unknown(location, `The worst case of ${name} is not known; ${limit}.`, service)];
   if (limits.some(({ ms }) => ms === undefined))
     return [unknown(location, `One of the time limits of ${name} could not be resolved.`, service)];

@@ -12,6 +12,8 @@ export interface RecordScope {
   readonly repository?: UncountedEntries;
   /** In the review of the repository: the reviewed services that have entries of their own, which do not count there. */
   readonly services?: readonly ServiceOutcome[];
+  /** The entries that were recorded under a name which has since been replaced or split. They count for `service`. */
+  readonly toConfirm?: readonly { readonly recordedFor: string; readonly service: string; readonly text: string }[];
   /** Services' entries that no review counts. */
   readonly unused?: readonly { readonly entry: Place; readonly problem: string }[];
 }

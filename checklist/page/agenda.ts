@@ -3,11 +3,13 @@ import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { consequenceOf, paysWithoutKey } from '../../rules/shared/hotspots/meeting-order.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
+import type { SystemModel } from '../../src/system/index.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { AgendaEntry, Review } from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
 import { isLastRisk } from '../risks/rank-risks.ts';
+import { placesOfOpenRisks } from './same-fact.ts';
 
 const MIN_ENTRIES = 3;
 const MAX_PLACES = 3;
@@ -16,11 +18,13 @@ const QUESTIONS: Readonly<Partial<Record<string, QuestionDefinition>>> = pageQue
 type Topic = Omit<AgendaEntry, 'also'>;
 
 /** A short list is filled with work that may run twice or never, and then with the lesser work. */
-export function pageAgenda(review: Review): readonly AgendaEntry[] {
+export function pageAgenda(review: Review, system: Pick<SystemModel, 'unstarted' | 'isUnused'> = {}): readonly AgendaEntry[] {
   const open = openPlaces(review);
-  const { serious, lesser, last } = workTopics(review);
-  const money = [...hotspotTopics(review, open, paysWithoutKey), ...hotspotTopics(review, open, ({ stakes }) => stakes === 'money')];
-  const repeated = hotspotTopics(review, open, (hotspot) => consequenceOf(hotspot) !== undefined);
+  const hotspotsWith = (accepts: (hotspot: Hotspot) => boolean): readonly Topic[] =>
+    hotspotTopics(review, open, (hotspot) => accepts(hotspot) && system.isUnused?.(hotspot.location) !== true);
+  const { serious, lesser, last } = workTopics(review, system);
+  const money = [...hotspotsWith(paysWithoutKey), ...hotspotsWith(({ stakes }) => stakes === 'money')];
+  const repeated = hotspotsWith((hotspot) => consequenceOf(hotspot) !== undefined);
   const isHigh = ({ id }: Topic): boolean => review.openWork?.some((work) => work.id === id && reaches(work.severity, 'high')) === true;
   const length = Math.min(byLine([...serious, ...money]).length, byLine(serious).length + MAX_PLACES);
   return byLine([...serious, ...money, ...repeated, ...lesser, ...last])
@@ -35,17 +39,23 @@ export function pageAgenda(review: Review): readonly AgendaEntry[] {
     });
 }
 
-/** What a person recorded keeps an entry of its own. */
+/** What a person recorded keeps an entry of its own. Of entries that read the same, the first stands for all. */
 function byLine(topics: readonly Topic[]): readonly (readonly [Topic, ...Topic[]])[] {
-  return [...groupBy(topics, ({ kind, id, at }) => (kind === 'risk' ? id : lineKey(at))).values()];
+  const entries = [...groupBy(topics, ({ kind, id, at }) => (kind === 'risk' ? id : lineKey(at))).values()];
+  return [...groupBy(entries, ([{ kind, id, title, text }]) => (kind === 'risk' ? id : `${title}\n${text}`)).values()].map(
+    ([first]) => first,
+  );
 }
 
 /** Unused code does no harm yet, so a meeting does not start with it. */
-function workTopics({ openWork = [], systemRisks = [], findings }: Review): Record<'serious' | 'lesser' | 'last', Topic[]> {
+function workTopics(
+  { openWork = [], systemRisks = [], findings }: Review,
+  { unstarted }: Pick<SystemModel, 'unstarted'>,
+): Record<'serious' | 'lesser' | 'last', Topic[]> {
   const topics: ReturnType<typeof workTopics> = { serious: [], lesser: [], last: [] };
-  const unused = new Set(findings.flatMap((finding) => (finding.unused ? lineKey(placeOf(finding.location)) : [])));
+  const unusedLines = new Set(findings.flatMap((finding) => (finding.unused ? lineKey(placeOf(finding.location)) : [])));
   for (const { kind, id, title, severity, at } of openWork) {
-    if (kind === 'problem' && unused.has(lineKey(at))) continue;
+    if (kind === 'problem' && (unusedLines.has(lineKey(at)) || unstarted?.has(at.path))) continue;
     const risk = systemRisks.find((one) => kind === 'problem' && one.id === id);
     const topic = { kind, id, title, text: ((risk?.coveredBy && risk.unaddressed) ?? risk)?.what ?? title, at };
     if (risk && isLastRisk(risk)) topics.last.push(topic);
@@ -55,10 +65,14 @@ function workTopics({ openWork = [], systemRisks = [], findings }: Review): Reco
 }
 
 /** A finished page folds its open places, so it starts with none. */
-function openPlaces({ pageQuestions: questions = [], pageHides }: Review): ReadonlyMap<string, Topic> {
+function openPlaces(review: Review): ReadonlyMap<string, Topic> {
+  const { pageQuestions: questions = [], pageHides } = review;
+  const marked = placesOfOpenRisks(review);
   const topics = (pageHides?.openPlaces ? [] : questions).flatMap((asked) => {
     const title = QUESTIONS[asked.id]?.worry ?? asked.question;
-    return asked.places.flatMap(({ id, state, text, at }) => (state === 'open' ? { kind: 'place', id, title, text, at } : []));
+    return asked.places.flatMap(({ id, state, text, at }) =>
+      state === 'open' && !marked.has(id) ? { kind: 'place', id, title, text, at } : [],
+    );
   });
   return new Map(topics.map((topic) => [topic.id, topic]));
 }

@@ -10,7 +10,11 @@ import { progressOf } from './questions.ts';
 import { sinceMeeting } from './since-meeting.ts';
 
 /** Adds the parts of the checklist page that follow from the rest of the review. `listed` is that of the outcome's entry. */
-export function withPage(review: Review, listed: string | undefined, rulesAt: Reviewed['rulesAt'] = new Map()): Review {
+export function withPage(
+  review: Review,
+  listed: string | undefined,
+  reviewed: Pick<Reviewed, 'rulesAt' | 'allServices'> = { rulesAt: new Map(), allServices: [] },
+): Review {
   const reviewerRisks = review.reviewerRisks?.map((risk) => withGuideline(risk, review));
   const page: Review = {
     ...review,
@@ -21,7 +25,7 @@ export function withPage(review: Review, listed: string | undefined, rulesAt: Re
     progress: progressOf(review),
   };
   const { conclusion } = page;
-  const since = sinceMeeting(page, listed, rulesAt);
+  const since = sinceMeeting(page, listed, reviewed);
   const judged: Review = {
     ...page,
     openWork: openWorkOf(page),

@@ -65,9 +65,12 @@ export function placeTokens({ id, members = [] }: Pick<QuestionPlace, 'id' | 'me
 }
 
 /** What a check finds has no fingerprint. Its words stand in for one, without their figures. */
-export function siteToken({ risk = '', fingerprint, path, note, what = note, listedAs }: Evidence): string {
+export function siteToken(site: Pick<Evidence, 'risk' | 'rule' | 'fingerprint' | 'path' | 'note' | 'what' | 'listedAs'>): string {
+  const { risk = '', rule, fingerprint, path, note, what = note, listedAs } = site;
   if (listedAs !== undefined) return listedAs;
-  return fingerprint === undefined ? tokenOf(risk, path, what.replace(/\d+/g, '')) : tokenOf(risk, fingerprint);
+  return fingerprint === undefined
+    ? tokenOf(risk, path, (rule === undefined ? note : what).replace(/\d+/g, ''))
+    : tokenOf(risk, fingerprint);
 }
 
 /** Stored traces hash the words that a hotspot had then. */

@@ -1,7 +1,7 @@
-/** Which places of questions only repeat a finding. */
+/** Which places of questions only repeat a finding or a risk. */
 import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey } from '../model/place.ts';
-import type { ProblemPlace, QuestionPlace } from '../model/review.ts';
+import type { ProblemPlace, QuestionPlace, Review } from '../model/review.ts';
 
 /** The kinds of problem that state the same fact as another kind of problem or row. */
 export const SAME_FACT: Readonly<Partial<Record<string, string>>> = {
@@ -14,6 +14,12 @@ export const SAME_FACT: Readonly<Partial<Record<string, string>>> = {
   'early-ack': 'failure-continues',
   'double-payment': 'keyless-payment',
 } satisfies Partial<Record<RiskId, string>>;
+
+/** The ids of the places that were marked as a risk which is still open. After a change they are open again, and that risk is rechecked. */
+export function placesOfOpenRisks({ hotspotAnswers = [], reviewerRisks = [] }: Review): ReadonlySet<string> {
+  const marked = hotspotAnswers.filter(({ risk }) => reviewerRisks.some(({ id }) => id === risk));
+  return new Set(marked.flatMap(({ fingerprint, also = [] }) => [fingerprint, ...also]));
+}
 
 /** Two functions that only share a helper are different code. */
 export function isSameCode({ at, lines = [] }: Pick<ProblemPlace, 'at' | 'lines'>, place: QuestionPlace): boolean {

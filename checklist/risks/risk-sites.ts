@@ -17,6 +17,8 @@ export interface RiskSite {
   readonly service: ServiceModel | undefined;
   /** Several services import the code, and none was seen to call it. */
   readonly isUnattributed: boolean;
+  /** Nothing starts the code. */
+  readonly isUnused: boolean;
   /** Those of `service` first. */
   readonly entries: readonly ServiceEntry[];
   readonly peer: Peer | undefined;
@@ -99,6 +101,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       finding: judgement && findingAt.get(findingKey(judgement.rule, judgement.location)),
       service,
       isUnattributed,
+      isUnused: judgement?.unused === true || system.unstarted?.has(evidence.path) === true,
       entries: [...entries.values()],
       peer,
       calls,
@@ -125,7 +128,7 @@ function ownership({ directory }: ServiceModel, { path }: Place): number {
   return path.startsWith(`${directory}/`) ? directory.length : 0;
 }
 
-/** The nearest in the directory tree first, as the best example. */
+/** The best example first: one that does more than show a page, and then the nearest in the directory tree. */
 export function entriesReaching(
   service: ServiceModel,
   key: string,
@@ -147,9 +150,16 @@ export function entriesReaching(
         calls.some((call) => reaches.has(call)) ||
         context?.functions.some((fn) => functions.has(fn)),
     )
-    .sort((a, b) => Number(a.isHealthRoute) - Number(b.isHealthRoute) || nearness(b.location) - nearness(a.location))
+    .sort(
+      (a, b) =>
+        Number(a.isHealthRoute) - Number(b.isHealthRoute) ||
+        Number(onlyReads(a)) - Number(onlyReads(b)) ||
+        nearness(b.location) - nearness(a.location),
+    )
     .map((entry) => ({ service, entry }));
 }
+
+const onlyReads = ({ name }: ServiceEntry['entry']): boolean => name.startsWith('GET ');
 
 /** The one service that answers all of the calls. An inferred edge may name it, since the failure is proved without the edge. */
 function serviceCalled(calls: readonly PeerCall[], edges: readonly DependencyModel[]): Peer | undefined {

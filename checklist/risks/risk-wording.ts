@@ -1,5 +1,6 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
 import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
+import { subjectAt } from '../checks/evidence.ts';
 import { entriesLabel, peerLabel } from './entry-label.ts';
 import type { RiskSite } from './risk-sites.ts';
 
@@ -84,7 +85,7 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'require-idempotency-key/webhookD1': 'repeats a write to {peer} whenever a {sender} webhook is redelivered',
   'require-idempotency-key/movesValue': '{moves} `{target}` again whenever a {event} is redelivered',
   'require-idempotency-key/overlap': '{moves} `{target}` twice if two deliveries of one {event} overlap',
-  'require-idempotency-key/unattended': 'pays from a {runner} with {key}',
+  'require-idempotency-key/unattended': 'calls `{callee}` from a {runner} with {key}',
   'require-jitter': 'retries {retried} without jitter',
   'require-lease-renewal': 'never renews its leadership lease',
   'require-lease-renewal/lossIgnored': 'keeps leading after it has lost its lease',
@@ -118,15 +119,17 @@ export function headline(site: RiskSite): string {
   // Without a service there is only the code to speak of, as the finding's `what` does.
   if (service === undefined && !site.isUnattributed) return evidence.what ?? evidence.note;
   const phrase = phraseOf(site);
-  if (phrase === undefined) return evidence.note;
+  if (phrase === undefined) return (evidence.rule === undefined && evidence.what) || evidence.note;
   if (service === undefined) return `Shared code in ${evidence.path} ${phrase}.`;
-  const subject = service.kind === 'unassigned' ? `Code in ${evidence.path}` : service.name;
+  const subject = subjectAt(service, evidence.path);
   const own = entries.filter((one) => one.service === service);
   if (own[0] === undefined) return `${subject} ${phrase}.`;
   const where = entriesLabel(own[0], own.length);
   // That an entry point can reach the code does not show that it runs it, or fails with it.
   if (own.length > 1) return `${subject} ${phrase}. That code can be reached from ${where}.`;
-  return phrase.includes(',') ? `In ${where}, ${subject} ${phrase}.` : `${subject} ${phrase}, in ${where}.`;
+  return phrase.includes(',')
+    ? `In ${where}, ${subject.replace(/^Code in /, 'code in ')} ${phrase}.`
+    : `${subject} ${phrase}, in ${where}.`;
 }
 
 const UNSENT_EVENT = 'The sender does not repeat the event, so failed work is lost.';
@@ -149,7 +152,7 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
   'require-idempotency-key/movesValue': REPEATED_EVENT,
   'require-idempotency-key/overlap': 'Both pass the lookup before either has recorded its work.',
   'require-idempotency-key/redelivered': 'A job that fails after the write repeats it.',
-  'require-idempotency-key/unattended': 'After a crash or a lost reply, the next run pays again.',
+  'require-idempotency-key/unattended': 'After a crash or a lost reply, the next run moves the money again.',
   'require-idempotency-key/outsideStep': 'Every resume repeats the write.',
   'require-idempotency-key/constant': 'The receiver takes a new operation for a duplicate.',
 };
@@ -158,6 +161,8 @@ const CONSEQUENCES: Readonly<Record<string, string>> = {
 export function consequenceAt({ judgement }: RiskSite): string | undefined {
   if (judgement?.rule === 'no-unbounded-read' && judgement.data?.harm === TRUNCATION) return TRUNCATION;
   if (judgement?.data?.providerTime !== undefined) return judgement.data.harm;
+  const expiry = judgement?.rule === 'require-lock-release' ? judgement.data?.expiry : undefined;
+  if (expiry !== undefined) return `After a failure, work that needs this lock waits until it expires${expiry && `, for up to ${expiry}`}.`;
   return judgement && CONSEQUENCES[`${judgement.rule}/${judgement.messageId ?? ''}`];
 }
 

@@ -27,9 +27,14 @@ export function findService(name: string, services: readonly ServiceModel[]): Se
   return services.find((one) => one.name === name) ?? services.find(({ aliases }) => aliases?.includes(name));
 }
 
+/** The service that a development setup starts under this name. */
+export function serviceOfCopy(name: string, services: readonly ServiceModel[]): ServiceModel | undefined {
+  return findService(name, services) ? undefined : services.find(({ copies }) => copies?.includes(name));
+}
+
 /** The analysed service of this name; throws an `InputError` that lists the choices. */
 export function serviceNamed(name: string, { services }: SystemModel): ServiceModel {
-  const service = findService(name, services);
+  const service = findService(name, services) ?? serviceOfCopy(name, services);
   if (service?.analysed) return service;
   const names = services.filter(({ analysed }) => analysed).map((one) => one.name);
   const problem = service ? `the service "${name}" is not written in JavaScript or TypeScript` : `there is no service "${name}"`;

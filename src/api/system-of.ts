@@ -36,6 +36,7 @@ export function systemOf(
     packageOf: (path) => world.binder.packageOf(path),
     topology: world.topology(files, configuredBindings(deployment)),
     deployment,
+    disuse: provenance.disuse(),
     decisions: { records: findDecisionRecords(disk), maxAgeDays: root.decisionRecordDays ?? 180 },
   });
 }

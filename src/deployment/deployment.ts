@@ -34,6 +34,8 @@ export type Platform = FunctionHost['platform'] | 'fly' | 'procfile';
 export interface Deployment {
   /** Sorted by name; names are unique. Empty for a repository that holds only libraries. */
   readonly services: readonly DeployedService[];
+  /** The services as releases up to 0.15.0 told them apart. Only for their names. */
+  readonly formerServices?: readonly DeployedService[];
   readonly stores: readonly Store[];
   /** Workloads that are neither a known store nor matched to code in the repository. */
   readonly otherWorkloads: readonly Workload[];
@@ -50,6 +52,8 @@ export interface DeployedService {
   readonly name: string;
   /** Other names that select it, such as the one that its manifests alone would give it. */
   readonly aliases?: readonly string[] | undefined;
+  /** The names of its copies in development setups. They select it, but an answer about a copy says nothing of production. */
+  readonly copies?: readonly string[] | undefined;
   /** Several services can share a directory and differ in their entries. */
   readonly directory: string;
   /** 'typescript' and 'javascript' are analysed. 'static' is a site or proxy served by a stock web server. */

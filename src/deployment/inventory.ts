@@ -35,6 +35,8 @@ export interface DeclaredWorkload {
 /** A function with the clues that lead to its code. */
 export interface DeclaredFunction {
   readonly lambda: LambdaFunction;
+  /** What its manifest calls the service. */
+  readonly service?: string | undefined;
   /** A directory or archive, from the root. */
   readonly code: string | undefined;
   readonly handler: Tree;

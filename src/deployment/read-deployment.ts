@@ -32,10 +32,13 @@ export function readDeployment(host: DiskHost, options: DeploymentOptions = {}, 
   reportUnsupported(repository, rendered !== undefined);
   reportNestedOverrides(repository);
 
-  const { services, stores, otherWorkloads, functionRoutes } = findServices(repository, inventory, options.services ?? [], options.code);
+  const { services: overrides = [], code } = options;
+  const { services, stores, otherWorkloads, functionRoutes } = findServices(repository, inventory, overrides, code);
+  const { blindSpots } = repository;
   const routes = inventory.routes.map((route) => ({ ...route, service: serviceAt(services, route.backend) }));
   return {
     services,
+    ...(code && { formerServices: findServices(repository, inventory, overrides, code, false).services }),
     stores,
     otherWorkloads,
     routes: [...routes, ...functionRoutes],
@@ -46,7 +49,7 @@ export function readDeployment(host: DiskHost, options: DeploymentOptions = {}, 
     },
     queues: inventory.queues,
     subscriptions: inventory.subscriptions,
-    blindSpots: repository.blindSpots,
+    blindSpots,
   };
 }
 

@@ -2,7 +2,7 @@
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { Applications } from '../contexts/index.ts';
 import type { DiskHost } from '../discover/index.ts';
-import type { UnusedCode } from '../reachability/index.ts';
+import type { DisuseSearch, UnusedCode } from '../reachability/index.ts';
 import type { JudgedFile } from './judge-files.ts';
 import type { FileSubset } from './request.ts';
 import type { Analysis, AnalysisOptions } from './result.ts';
@@ -24,6 +24,7 @@ export interface Provenance {
   readonly withAllRules: (subset: FileSubset) => Analysis;
   /** Searches one file for unused code. Undefined if no search is made. */
   readonly unusedIn: (path: string) => readonly UnusedCode[] | undefined;
+  readonly disuse: () => DisuseSearch;
 }
 
 /** Keyed by the list of sites, so that a shallow copy of the analysis still finds it. */

@@ -1,3 +1,3 @@
 export { Modules } from './modules.ts';
-export { pruneUnused, unusedCodeIn, type UnusedCode } from './unused.ts';
+export { pruneUnused, searchDisuse, unusedCodeIn, type DisuseSearch, type UnusedCode } from './unused.ts';
 export type { FileJudgements, LinkedProgram } from './input.ts';

@@ -159,7 +159,7 @@ describe('the row of an ORM', () => {
       Dockerfile: 'FROM node:22\nCOPY . .\nCMD ["node", "main.ts"]',
       'db.ts': `import { Sequelize } from 'sequelize'; export const db = loadModels();
         db.sequelize = new Sequelize({ dialect: 'postgres' }); ${more}`,
-      'stray.ts': "import { db } from './db.ts'; export async function tidy() { return await db.Rider.findAll({ where: { old: true } }); }",
+      'stray.ts': "import { db } from './db.ts'; async function tidy() { await db.Rider.findAll({ where: { old: true } }); } tidy();",
     };
     const code = `import { db } from './db.ts'; ${route('await db.Rider.findAll({ where: { id: 1 } })')}`;
     const { pageDependencies, serviceDependencies } = await review(code, files, { sequelize: '6' });

@@ -192,3 +192,45 @@ it('shows the earlier reason of a reopened place, and prints an earlier outcome 
   expect(decision).toMatch(/approved[^]*2020-01-01/i);
   expect(decision).not.toMatch(/Choose again|Changes required/);
 });
+
+it('keeps the line breaks of a reason', async () => {
+  const { page, choose, record } = await meeting();
+  await choose('place', 'Fine', 'One writer.\n\n- the  cron\n- the API');
+  expect((await record()).hotspotAnswers).toMatchObject([{ why: 'One writer.\n\n- the cron\n- the API' }]);
+  expect(await page.locator('.place .record').first().innerText()).toMatch(/One writer\.\n• the cron\n• the API/);
+});
+
+it('prints a hand-out until an outcome is chosen, and then the minutes', async () => {
+  const { page, box } = await meeting();
+  const printed = async () => {
+    await page.emulateMedia({ media: 'print' });
+    const parts = ['#start', '#services', '.question .place', '.question:not(:has(.place))'];
+    const shown = await Promise.all(parts.map((part) => page.locator(part).first().isVisible()));
+    await page.emulateMedia({ media: 'screen' });
+    return shown;
+  };
+  expect(await printed()).toEqual([true, true, true, true]);
+  await box('Approved').check();
+  expect(await printed()).toEqual([false, false, false, false]);
+});
+
+it('counts the hotspots that are left to judge', async () => {
+  const { page, choose } = await meeting();
+  expect(await page.innerText('#open-hotspots')).toBe('2 hotspots to judge');
+  await choose('place', 'Fine', 'One writer');
+  expect(await page.innerText('#open-hotspots')).toBe('1 hotspot to judge');
+});
+
+it('lists a risk once after its line has changed, and shows no id that the page made up', async () => {
+  const { root, page, box, choose, addRisk, input, record, open } = await meeting();
+  await choose('place', 'Risk', 'Seats are oversold');
+  await addRisk('No drill');
+  await input('added', 'location').fill('orders/src/main.js:6');
+  await box('Approved').check();
+  await record();
+  editFile(root, 'services/orders/src/main.js', '[req.body.name]', '[req.body.name.trim()]');
+  await open();
+  expect(await page.locator('#since-meeting').count()).toBe(0);
+  expect(await page.locator('#opening .notice').innerText()).toMatch(/^(?!.*Recheck).*\d to recheck/);
+  expect(await page.locator('main').innerText()).not.toMatch(/added-g|Hotspot [\da-f]{8}/);
+});

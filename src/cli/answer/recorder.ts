@@ -23,6 +23,7 @@ import {
 import { readAnswers } from '../../api/answers-file.ts';
 import { openCitations } from '../../api/citations.ts';
 import { writeAnswers } from '../../api/write-answers.ts';
+import { visible } from '../../base/visible.ts';
 import { toWarnings } from '../../report/index.ts';
 import type { CacheFlags } from '../check/cached-engine.ts';
 import { gitValue } from '../check/git.ts';
@@ -98,11 +99,17 @@ export class Recorder {
     this.#author = author;
   }
 
-  /** Makes one service the subject of the meeting. Returns its name, for which `service` may be an alias. */
+  /** Makes one service the subject of the meeting. Returns its name, for which `service` may be an alias or a development copy's. */
   async narrowTo(service: string): Promise<string> {
     await this.repositoryReview();
     this.#serviceReview = await this.#reviewOf(service);
-    return this.#serviceReview.service ?? service;
+    const { service: name = service, services: [row] = [] } = this.#serviceReview;
+    const isCopy = name !== service && row?.aliases?.includes(service) !== true;
+    if (isCopy)
+      await this.#session.io.stderr.write(
+        visible(`note: ${service} is a development copy of ${name}, so the answers are for ${name}.`) + '\n',
+      );
+    return name;
   }
 
   /** Makes the whole repository the subject again. */

@@ -60,8 +60,9 @@ function readService(repository: Repository, inventory: Inventory, path: string,
   const stack = new Stack(template, path, 'serverless');
   const machines = config.get('stepFunctions', 'stateMachines').entries;
   const tasks = [...stack.tasks(repository), ...machines.flatMap(([, machine]) => tasksOf(machine.get('definition')))];
+  const service = config.get('service', 'name').text ?? config.get('service').text;
   for (const [name, settings] of functions) {
-    inventory.functions.push(functionOf(name, settings, provider, directoryOf(path), variant, stepsOf(name, path, tasks)));
+    inventory.functions.push({ ...functionOf(name, settings, provider, directoryOf(path), variant, stepsOf(name, path, tasks)), service });
   }
   stack.addTo(
     repository,

@@ -3,6 +3,7 @@ import type { Workload } from '../deployment.ts';
 import type { Repository } from '../repository.ts';
 import { nameOf } from '../services/packages.ts';
 import { addEvidence, type Code, type Registry } from '../services/registry.ts';
+import { startOf } from '../services/starts.ts';
 import { routesByFile } from './hosted-code.ts';
 
 /** Whether a process group is the application itself, as opposed to a worker beside it. */
@@ -17,11 +18,13 @@ export function addProcess(repository: Repository, registry: Registry, code: Cod
   const isSeparate = entry !== undefined && !isMainProcess(process) && routesByFile(repository, directory);
   const isUntraced = (draft: (typeof here)[number]): boolean =>
     draft.entries.length === 0 && (entry === undefined || !draft.workloads.some(({ format }) => format === workload.format));
+  const untraced = isSeparate ? [] : here.filter(isUntraced);
+  const name = isMainProcess(process) ? nameOf(repository, directory) : process;
+  const start = { ...startOf(workload, [workload.at.path, process]), name: process };
   const draft =
     here.find(({ entries }) => entries.some(({ path }) => path === entry?.path)) ??
-    (isSeparate ? undefined : here.find(isUntraced)) ??
-    (entry === undefined ? here[0] : undefined) ??
-    registry.create(isMainProcess(process) ? nameOf(repository, directory) : process, code);
+    registry.oneOf(entry === undefined ? [...untraced, ...here] : untraced, code, name, start);
+  draft.starts.push(start);
   if (entry && draft.entries.length === 0) draft.entries.push(entry);
   draft.image ??= image;
   draft.workloads.push(workload);

@@ -2,17 +2,32 @@
 import type { ServiceOverride } from '../deployment.ts';
 import type { Projects } from './projects.ts';
 import { addEvidence, type Draft, type Registry } from './registry.ts';
+import { hasUnstartedScript } from './split-processes.ts';
 
 /** Makes each such copy a part of the service whose code it runs. Its name is no alias: an answer about it says nothing of production. */
 export function mergeDevelopmentTwins(projects: Projects, registry: Registry, overrides: readonly ServiceOverride[]): void {
-  const copies = registry.drafts.filter((draft) => isOnlyForDevelopment(draft) && !overrides.some(({ name }) => name === draft.name));
-  for (const copy of copies) {
-    const service = registry.drafts.find((other) => !copies.includes(other) && runsSameCode(projects, copy, other));
+  const unnamed = registry.drafts.filter((draft) => !overrides.some(({ name }) => name === draft.name));
+  const copies = unnamed.filter(isOnlyForDevelopment);
+  for (const copy of unnamed) {
+    const isTwin = (other: Draft): boolean =>
+      runsFunctionsLocally(projects, registry, copy, other) ||
+      (copies.includes(copy) && !copies.includes(other) && runsSameCode(projects, copy, other));
+    const service = registry.drafts.find(isTwin);
     if (service === undefined) continue;
-    service.workloads.push(...copy.workloads);
+    service.workloads.push(...copy.workloads.map((workload) => ({ ...workload, development: true })));
+    service.copies = [...(service.copies ?? []), copy.name, ...(copy.aliases ?? [])];
     for (const evidence of copy.evidence.filter(({ kind }) => kind === 'compose')) addEvidence(service, evidence);
     registry.remove([copy]);
   }
+}
+
+/** A Compose service such as `serverless offline`, which has no other code to start than the functions of its folder. */
+function runsFunctionsLocally(projects: Projects, registry: Registry, copy: Draft, service: Draft): boolean {
+  const { directory, language, entries, functions, workloads } = copy;
+  const isBeside = service.functions.length > 0 && service.directory === directory && service.language === language;
+  const isOnlyComposed = workloads.length > 0 && workloads.every(({ format }) => format === 'compose');
+  const startsNothing = entries.length + functions.length === 0 && projects.frameworkOf(directory) === undefined;
+  return registry.splits && isBeside && isOnlyComposed && startsNothing && !hasUnstartedScript(projects, registry, directory);
 }
 
 function isOnlyForDevelopment({ workloads, functions }: Draft): boolean {

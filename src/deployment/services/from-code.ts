@@ -2,10 +2,12 @@
 import type { Activity, Entry, ServiceOverride } from '../deployment.ts';
 import { baseName, isInside, join } from '../paths.ts';
 import { mergeDevelopmentTwins } from './development-twins.ts';
-import { homeOf, isOneOff, launchedFiles, mainFiles, stemOf, type MainFile } from './main-files.ts';
+import { homeOf, isBackground, isOneOff, labelOf, launchedFiles, mainFiles, stemOf, type MainFile } from './main-files.ts';
 import { manifestOf, nameOf, packageDirectories } from './packages.ts';
 import { isDevelopmentTool, type Projects } from './projects.ts';
 import type { Draft, Registry } from './registry.ts';
+import { joinIdleProcesses, shareMainFiles } from './split-processes.ts';
+import { saysBackground } from './starts.ts';
 
 /** Evidence that something is started, without proof that it serves. A function or a Worker names its handler. */
 const PROPOSALS: readonly string[] = ['dockerfile', 'compose', 'kubernetes', 'helm', 'kustomize', 'nx', 'start-script', 'fly', 'procfile'];
@@ -19,8 +21,10 @@ export function decideFromCode(projects: Projects, registry: Registry, overrides
   for (const draft of candidates) followLaunchers(projects, draft);
   const tools = removable.filter((draft) => isTool(projects, draft));
   registry.remove(tools);
+  shareMainFiles(projects, registry);
 
   const confirmed = new Set(projects.directories.filter((directory) => addServicesOf(projects, registry, directory)));
+  joinIdleProcesses(projects, registry);
   // A file that the settings give to a service needs no other.
   const configured = new Set(overrides.flatMap(({ entries = [] }) => entries));
   registry.remove(
@@ -30,7 +34,7 @@ export function decideFromCode(projects: Projects, registry: Registry, overrides
   );
   const doubtful = removable
     .filter(({ entries, directory }) => entries.length === 0 && !confirmed.has(directory))
-    .filter((draft) => !tools.includes(draft));
+    .filter((draft) => registry.drafts.includes(draft));
   for (const draft of doubtful) {
     if (isDeployed(draft) && isFrontEnd(projects, draft.directory)) draft.language = 'static';
   }
@@ -149,7 +153,10 @@ function addProcesses(
       principal = known.find((draft) => !isJob(draft)) ?? addProcess(registry, nameOf(projects.repository, directory), directory, main);
       if (principal.entries.length === 0) principal.entries.push(entryOf(main));
     } else if (isSeparate(main, kinds, directory)) {
-      addProcess(registry, `${principal.name}-${labelOf(main.path, directory)}`, directory, main);
+      const draft = addProcess(registry, `${principal.name}-${labelOf(main.path, directory)}`, directory, main);
+      // The API is no part of its worker.
+      if (saysBackground(principal.name) && !isBackground(main.path, directory))
+        registry.rename(draft, nameOf(projects.repository, directory));
     } else if (kinds.length === 0 && main.scripted && isBackground(main.path, directory)) {
       // It starts consumers that the principal file imports too, so imports cannot tell the two processes apart.
       principal.entries.push(entryOf(main));
@@ -177,16 +184,6 @@ function isSeparate({ path, scripted }: MainFile, kinds: readonly string[], dire
   if (!kinds.includes('listens') && !kinds.includes('background')) return false;
   const isAtTop = ['', 'src', 'bin'].some((folder) => join(directory, folder, baseName(path)) === path);
   return scripted || (isAtTop && isBackground(path, directory));
-}
-
-function isBackground(path: string, directory: string): boolean {
-  return /worker|consumer|scheduler|cron|queue/i.test(labelOf(path, directory));
-}
-
-/** `worker` for both `src/worker.ts` and `src/worker/main.ts`. */
-function labelOf(path: string, directory: string): string {
-  const home = homeOf(path);
-  return home !== undefined && home.length > directory.length ? baseName(home) : stemOf(path);
 }
 
 function entryOf({ path, at }: MainFile): Entry {

@@ -9,7 +9,7 @@ import type { Repository } from '../repository.ts';
 import { storeKind } from '../stores.ts';
 import { resolveLaunch } from './entries.ts';
 import type { Launch } from './entries.ts';
-import { manifestOf, packageDirectories, projectLanguage, projectOf, runtimeLanguage } from './packages.ts';
+import { manifestOf, nameOf, packageDirectories, projectLanguage, projectOf, runtimeLanguage } from './packages.ts';
 import type { Code, Registry } from './registry.ts';
 
 const DOCKERFILE = /^(?:Docker|Container)file(?:[._-][\w-]+)?$|\.dockerfile$/i;
@@ -104,7 +104,9 @@ export function addDockerfiles(repository: Repository, registry: Registry, built
     const serves = dockerfile.exposesPort || ['php', 'static'].includes(runtimeLanguage(dockerfile.baseImage) ?? '');
     if (dockerfile.command.words.length === 0 && !serves) continue;
     const code = codeInImage(repository, { dockerfile: path }, dockerfile);
-    registry.add(code, { kind: 'dockerfile', at: dockerfile.image.at }, nameInPath(path, code));
+    const name = nameInPath(path, code);
+    const start = { name: name ?? nameOf(repository, code.directory), setup: path, command: path };
+    registry.add(code, { kind: 'dockerfile', at: dockerfile.image.at }, name, start);
   }
 }
 

@@ -7,6 +7,7 @@ import { sourceOf } from './entries.ts';
 import { scriptCode } from './images.ts';
 import { manifestOf } from './packages.ts';
 import { isDevelopmentTool, type Projects } from './projects.ts';
+import { saysBackground } from './starts.ts';
 
 const MAIN_NAMES = ['main', 'server', 'index', 'app', 'start', 'bootstrap', 'www'];
 const MAIN_SCRIPTS = ['start:prod', 'start', 'serve', 'start:dev', 'dev'];
@@ -89,6 +90,16 @@ export function launchedFiles(repository: Repository, directory: string, { path,
 /** The directory that a main file stands for: `services/cart` for `services/cart/src/index.js`. Undefined for `src/worker.js`. */
 export function homeOf(path: string): string | undefined {
   return MAIN_NAMES.includes(stemOf(path)) ? directoryOf(path).replace(/(?:^|\/)(?:src|bin|lib|app)$/, '') : undefined;
+}
+
+export function isBackground(path: string, directory: string): boolean {
+  return saysBackground(labelOf(path, directory));
+}
+
+/** `worker` for both `src/worker.ts` and `src/worker/main.ts`. */
+export function labelOf(path: string, directory: string): string {
+  const home = homeOf(path);
+  return home !== undefined && home.length > directory.length ? baseName(home) : stemOf(path);
 }
 
 export function stemOf(path: string): string {

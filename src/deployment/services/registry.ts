@@ -1,11 +1,15 @@
 import type { DeployedService, Entry, Image, LambdaFunction, Language, ServiceEvidence, Workload } from '../deployment.ts';
 import type { Repository } from '../repository.ts';
 import { nameOf, sourcesIn } from './packages.ts';
+import { areApart, areSame, saysBackground, type Start } from './starts.ts';
 
 /** A service while evidence is collected. TypeScript counts as 'javascript' until the end. */
 export interface Draft {
   name: string;
   aliases?: readonly string[];
+  copies?: readonly string[];
+  /** The first process of its folder, which it may turn out to be a part of. */
+  splitFrom?: Draft | undefined;
   untraced?: DeployedService['untraced'];
   directory: string;
   language: Language;
@@ -13,6 +17,7 @@ export interface Draft {
   image?: Image | undefined;
   platform?: DeployedService['platform'];
   hosting?: DeployedService['hosting'];
+  readonly starts: Start[];
   readonly evidence: ServiceEvidence[];
   readonly workloads: Workload[];
   readonly functions: LambdaFunction[];
@@ -29,25 +34,42 @@ export interface Code {
 /** The services found so far. Evidence for the same directory and entry is evidence for one service. */
 export class Registry {
   readonly drafts: Draft[] = [];
+  /** Whether processes of one folder are kept apart although a command was not traced. */
+  readonly splits: boolean;
   readonly #repository: Repository;
 
-  constructor(repository: Repository) {
+  constructor(repository: Repository, splits: boolean) {
     this.#repository = repository;
+    this.splits = splits;
   }
 
-  add(code: Code, evidence: ServiceEvidence, name?: string): Draft {
+  add(code: Code, evidence: ServiceEvidence, name?: string, start?: Start): Draft {
     const { directory, language, entry, image } = code;
+    const here = this.drafts.filter((other) => other.directory === directory && other.language === language);
+    const untold = here.filter(({ entries }) => entry === undefined || entries.length === 0);
     const draft =
-      this.drafts.find(
-        (other) =>
-          other.directory === directory &&
-          other.language === language &&
-          (entry === undefined || other.entries.length === 0 || other.entries.some(({ path }) => path === entry.path)),
-      ) ?? this.create(name ?? nameOf(this.#repository, directory), code);
+      here.find(({ entries }) => entries.some(({ path }) => path === entry?.path)) ??
+      this.oneOf(untold, code, name ?? nameOf(this.#repository, directory), start);
     if (entry && draft.entries.length === 0) draft.entries.push(entry);
+    if (start) draft.starts.push(start);
     draft.image ??= image;
     addEvidence(draft, evidence);
     return draft;
+  }
+
+  /** Among services that entry files cannot tell from it, the one that `start` describes. Otherwise a new one. */
+  oneOf(candidates: readonly Draft[], code: Code, name: string, start: Start | undefined): Draft {
+    const [first] = candidates;
+    if (start === undefined || !this.splits || code.language !== 'javascript') {
+      const isOfFamily = ({ splitFrom }: Draft): boolean => splitFrom === first;
+      const main = first && saysBackground(first.name) ? candidates.find((one) => isOfFamily(one) && !saysBackground(one.name)) : undefined;
+      return main ?? first ?? this.create(name, code);
+    }
+    return (
+      candidates.find(({ starts }) => starts.some((other) => areSame(start, other))) ??
+      candidates.find(({ starts }) => !starts.some((other) => areApart(start, other))) ??
+      Object.assign(this.create(name, code), { splitFrom: first?.splitFrom ?? first })
+    );
   }
 
   /** A name that is taken is replaced by the directory, or else numbered. */
@@ -55,7 +77,7 @@ export class Registry {
     const isTaken = (name: string): boolean => name === '' || this.drafts.some((draft) => draft.name === name);
     let name = isTaken(wanted) ? directory.replaceAll('/', '-') : wanted;
     for (let number = 2; isTaken(name); number += 1) name = `${wanted}-${String(number)}`;
-    const draft: Draft = { name, directory, language, entries: [], evidence: [], workloads: [], functions: [] };
+    const draft: Draft = { name, directory, language, entries: [], starts: [], evidence: [], workloads: [], functions: [] };
     this.drafts.push(draft);
     return draft;
   }
@@ -67,13 +89,22 @@ export class Registry {
     draft.name = name;
   }
 
+  /** Gives the workloads of `other` to `draft`. */
+  absorb(draft: Draft, other: Draft): void {
+    draft.workloads.push(...other.workloads);
+    draft.image ??= other.image;
+    for (const evidence of other.evidence) addEvidence(draft, evidence);
+    for (const one of this.drafts) if (one.splitFrom === other) one.splitFrom = one === draft ? undefined : draft;
+    this.remove([other]);
+  }
+
   remove(drafts: readonly Draft[]): void {
     this.drafts.splice(0, this.drafts.length, ...this.drafts.filter((draft) => !drafts.includes(draft)));
   }
 
   finish(): DeployedService[] {
     return this.drafts
-      .map((draft): DeployedService => {
+      .map(({ splitFrom: _first, starts: _starts, ...draft }): DeployedService => {
         const { entries, directory, language } = draft;
         const files = entries.length > 0 && !draft.untraced ? entries.map(({ path }) => path) : sourcesIn(this.#repository, directory);
         const isTyped = language === 'javascript' && files.some((file) => /\.[cm]?tsx?$/.test(file));

@@ -100,6 +100,8 @@ export function sinceList(review: Review, markup: Markup): string {
   ]);
 }
 
+export const SINCE_TITLE = 'New or reopened since the outcome';
+
 export function sinceSection(review: Review, markup: Markup): Section {
-  return { id: 'since-meeting', title: 'New or reopened since the outcome', blocks: [sinceList(review, markup)] };
+  return { id: 'since-meeting', title: SINCE_TITLE, blocks: [sinceList(review, markup)] };
 }

@@ -19,12 +19,13 @@ function signed(meeting: MeetingOutcome): string {
 
 /** A paragraph for the top of a page; empty if there is only one record, and the page shows all that it covers. */
 export function scopeNote({ recordScope = {} }: Review, markup: Markup): string {
-  const { service, isPart, services = [] } = recordScope;
+  const { service, isPart, services = [], toConfirm = [] } = recordScope;
   const whole = service === undefined ? 'the whole repository' : `the whole service ${service}`;
   const outcomes = services.map(({ service: name, meeting }) => `${name}: ${meeting ? signed(meeting) : 'no outcome yet'}`);
   return spaced(
     isPart && markup.text(`This page shows only some paths, but ratings and the outcome are recorded for ${whole}.`),
     markup.text(uncounted(recordScope)),
+    ...toConfirm.map(({ text }) => markup.text(oneLine(text))),
     outcomes.length > 0 &&
       spaced(
         markup.text(oneLine(`Services have ratings, outcomes or owners of their own, which do not count here (${outcomes.join('; ')}).`)),

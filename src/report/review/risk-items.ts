@@ -2,7 +2,7 @@
  * Renders a reviewer's risk as a list item: a heading such as "**Orders can be lost.** high R3, `lost-orders`",
  * the reason and the fix, then a nested list of its places and its author.
  */
-import type { RankedRisk, ReviewerRisk } from '../../../checklist/index.ts';
+import { hasMadeUpId, type RankedRisk, type ReviewerRisk } from '../../../checklist/index.ts';
 import { assignmentLine, authorOf } from './assignment.ts';
 import type { ListItem, Markup } from './markup.ts';
 import { asSentence } from './phrases.ts';
@@ -39,7 +39,8 @@ export function riskItem(risk: ReviewerRisk, markup: Markup): ListItem {
 function headingLine(risk: ReviewerRisk, markup: Markup): string {
   const { text, code, bold, badge, muted } = markup;
   const number = risk.number === undefined ? [] : [`R${risk.number}`];
-  const references = muted([...number, code(risk.id), ...guidelineNames(risk).map(text)].join(', '));
+  const id = hasMadeUpId(risk) ? [] : [code(risk.id)];
+  const references = muted([...number, ...id, ...guidelineNames(risk).map(text)].join(', '));
   const title = bold(titleOf(risk, markup));
   const severityBadge = badge(risk.severity, isSerious(risk) ? 'fail' : 'partial');
   const statusBadges = marks(risk, markup);

@@ -29,7 +29,7 @@ function singleDurationOutcome(value: Abstract, option: DurationOption): Outcome
     case 'environment':
       return { kind: 'unknown', reason: `${how} comes from the environment variable ${value.name}` };
     case 'unknown':
-      return { kind: 'unknown', reason: `${how}: ${value.reason}` };
+      return { kind: 'unknown', reason: `the value of ${how} was not traced` };
     default:
       return { kind: 'unknown', reason: `${how} is not known here` };
   }

@@ -31,7 +31,7 @@ function singleSignalOutcome(program: Program, value: Abstract, coverage: Covera
         ? { kind: 'unknown', reason: 'the signal is passed in', seen: 'injected' }
         : createdSignalOutcome(program, value.creation, coverage);
     default:
-      return { kind: 'unknown', reason: value.is === 'unknown' ? `the signal is ${value.reason}` : 'the signal is not known here' };
+      return { kind: 'unknown', reason: 'its signal was not traced' };
   }
 }
 

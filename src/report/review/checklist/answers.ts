@@ -8,11 +8,12 @@ import { citedPlace, prose } from '../prose.ts';
 import { marksOf } from '../risks.ts';
 
 /** Tells a reader of the page that not every verdict comes from evidence. */
-export function answerNotes({ answers = [], hotspotAnswers = [], triage = [] }: Review): readonly string[] {
+export function answerNotes({ answers = [], hotspotAnswers = [], triage = [], changes }: Review): readonly string[] {
   const applied = answers.filter(({ status }) => status === 'applied').length;
   const entries = [...answers, ...hotspotAnswers, ...triage.map((entry) => ({ ...entry, stale: entry.status === 'stale' }))];
   const drafts = entries.filter(({ proposed }) => proposed).length;
-  const outdated = entries.filter(({ stale }) => stale).length;
+  // A hotspot that a risk covers is rechecked as that risk, and a comparison has its own count.
+  const outdated = changes?.reviewers ? 0 : entries.filter((entry) => entry.stale && !('risk' in entry && 'answer' in entry)).length;
   const otherProblems = entries.filter(({ problem, proposed, stale }) => problem !== undefined && !proposed && !stale).length;
   return [
     applied > 0 && `${count(applied, 'item rests', 'items rest')} on answers in design-review.yml.`,

@@ -48,7 +48,7 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
   );
 }
 
-/** `Progress: 12 questions open, 4 of 10 guidelines rated, no outcome yet.` */
+/** `Progress: 30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated, no outcome yet.` */
 export function progressLine(review: Review, markup: Markup): string {
   const { progress } = review;
   if (progress === undefined) return '';

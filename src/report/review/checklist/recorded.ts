@@ -1,5 +1,5 @@
 /** What people recorded, in `design-review.yml` or in ignore comments. */
-import type { Review } from '../../../../checklist/index.ts';
+import type { Review, ReviewedHotspotAnswer } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { closedRiskSection, type DrawControls } from '../closed-risks.ts';
 import type { Markup, Section } from '../markup.ts';
@@ -31,7 +31,9 @@ export function remainingRecords(review: Review): Review {
       !noLongerFound && (status !== 'applied' || (dismissed ?? problem) !== undefined || !pageProblems.some((one) => one.id === id)),
   );
   const shown = new Set(pageQuestions.flatMap(({ places }) => places.map((place) => entryShownAt(place, review))));
-  return { ...review, triage, hotspotAnswers: (review.hotspotAnswers ?? []).filter((answer) => !shown.has(answer)) };
+  const noted = new Set(pageQuestions.flatMap(({ places }) => places.flatMap(({ id, note }) => (note === undefined ? [] : id))));
+  const isShown = (answer: ReviewedHotspotAnswer): boolean => shown.has(answer) || (answer.stale === true && noted.has(answer.fingerprint));
+  return { ...review, triage, hotspotAnswers: (review.hotspotAnswers ?? []).filter((answer) => !isShown(answer)) };
 }
 
 /** What was answered, accepted, dismissed, assigned or closed. */

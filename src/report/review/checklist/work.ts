@@ -1,6 +1,7 @@
 /** The open work of a review, and what each guideline has of it. Every format prints from these. */
 import type { Action, AgendaEntry, OpenWork, RankedRisk, Review } from '../../../../checklist/index.ts';
-import { questionsText, ratedText, workText, type Tally } from '../html/page/tally.ts';
+import { count } from '../../markdown-text.ts';
+import { hotspotsText, openHotspots, questionsText, ratedText, workText, type Tally } from '../html/page/tally.ts';
 import type { Markup } from '../markup.ts';
 import { countEach, SEVERITIES } from '../phrases.ts';
 import { titleOf } from '../prose.ts';
@@ -57,9 +58,14 @@ export function totalOf(review: Review): Tally {
   );
 }
 
-/** `12 questions open, 4 of 10 guidelines rated` */
+/** `30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated`. A finished review has nothing more to ask. */
 export function progressCounts(review: Review): string {
-  return `${questionsText(totalOf(review))}, ${ratedText(glancesOf(review).map(({ rating }) => rating))}`;
+  const total = totalOf(review);
+  const hotspots = openHotspots(total);
+  const left = review.progress?.finished
+    ? [hotspots > 0 && `${count(hotspots, 'hotspot')} left unjudged`]
+    : [hotspots > 0 && hotspotsText(total), questionsText(total)];
+  return [...left, ratedText(glancesOf(review).map(({ rating }) => rating))].filter(Boolean).join(', ');
 }
 
 /** `1 critical, 2 high` */

@@ -2,6 +2,7 @@
 import {
   conflictsWith,
   conflictText,
+  hotspotsText,
   meterText,
   questionsText,
   ratedText,
@@ -69,6 +70,7 @@ export function showProgress(): void {
   const ratings = chapters.map(ratingOf);
   show('rated', ratedText(ratings));
   show('meter', meterText(ratings));
+  show('open-hotspots', hotspotsText(total));
   show('open-questions', questionsText(total));
   document.querySelector('nav progress')?.setAttribute('value', String(ratings.filter(Boolean).length));
   if (verdict === null) return;

@@ -9,7 +9,7 @@ import { glancesOf, totalOf, workFor } from '../../checklist/work.ts';
 import { hasConclusion } from '../../conclusion.ts';
 import { subjectOf, verdictNotes } from '../../heading.ts';
 import type { Markup } from '../../markup.ts';
-import { outcomeLine, signedOutcome, sinceSection } from '../../outcome.ts';
+import { outcomeLine, signedOutcome } from '../../outcome.ts';
 import { capitalised, placeLabel, SEVERITIES } from '../../phrases.ts';
 import { progressOf } from '../../progress.ts';
 import { spaced, titleOf } from '../../prose.ts';
@@ -17,17 +17,18 @@ import { scopeNote } from '../../record-scope.ts';
 import { riskAnchor } from '../../risk-items.ts';
 import { isFromReviewer } from '../../risks.ts';
 import { badge } from '../components.ts';
-import { proseSection, titleBlock } from '../frame.ts';
+import { titleBlock } from '../frame.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { PageContext } from './context.ts';
+import { newsSection } from './news.ts';
 import { placeBadge, sectionHead } from './parts.ts';
-import { questionsText, ratedText, severityText, workText } from './tally.ts';
+import { hotspotsText, questionsText, ratedText, severityText, workText } from './tally.ts';
 import { tile } from './tiles.ts';
 
 const NO_PROOF = 'Nothing here proves that a guideline is met.';
 
 export function overview(context: PageContext): Html {
-  const { review, markup, form } = context;
+  const { review, form } = context;
   const agenda = (review.pageAgenda ?? []).map((entry) => agendaItem(entry, context));
   return h(
     'section',
@@ -35,7 +36,7 @@ export function overview(context: PageContext): Html {
     titleBlock(subjectOf(review), bylineOf(review), counts(context)),
     notices(context),
     form.notices(),
-    proseSection(sinceSection(review, markup)),
+    newsSection(context),
     h('div', { id: 'summary', class: 'tiles' }, glancesOf(review).map(tile)),
     agenda.length > 0
       ? h(
@@ -68,7 +69,12 @@ function counts({ review }: PageContext): Child {
       h('strong', { id: 'open-work' }, workText(total)),
       h('p', {}, bySeverity, h('span', { class: 'if-none' }, 'in the calls that the rules followed')),
     ),
-    h('div', { class: 'stat' }, h('strong', { id: 'open-questions' }, questionsText(total)), h('p', {}, 'for the team to discuss')),
+    h(
+      'div',
+      { class: 'stat' },
+      h('strong', { id: 'open-hotspots' }, hotspotsText(total)),
+      h('p', { id: 'open-questions' }, questionsText(total)),
+    ),
     h(
       'a',
       { class: 'stat', href: '#decision' },

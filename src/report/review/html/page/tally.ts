@@ -40,6 +40,14 @@ export function questionsText(tally: Tally): string {
   return `${counted(openQuestions(tally), 'question')} open`;
 }
 
+export function openHotspots({ questions }: Tally): number {
+  return questions.flat().filter(isOpen).length;
+}
+
+export function hotspotsText(tally: Tally): string {
+  return `${counted(openHotspots(tally), 'hotspot')} to judge`;
+}
+
 /** `ratings` has an empty text for a guideline without one. */
 export function ratedText(ratings: readonly string[]): string {
   return `${ratings.filter(Boolean).length} of ${ratings.length} guidelines rated`;

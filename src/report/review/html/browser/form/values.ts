@@ -15,7 +15,12 @@ export const isDate = (name: string): boolean => name === 'due' || name === 'exp
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 export const plain = (text: string): string => text.replaceAll('`', '');
 export const labelOf = ({ where, text }: Field): string => plain(where ? `${where} ${text}` : text);
-export const textOf = (values: Values, name: keyof Values): string => (values[name] ?? '').replace(/\s+/g, ' ').trim();
+
+/** Only a reason keeps its line breaks. */
+export function textOf(values: Values, name: keyof Values): string {
+  const lines = (values[name] ?? '').split('\n').map((line) => line.replace(/\s+/g, ' ').trim());
+  return name === 'why' ? lines.join('\n').trim() : lines.filter(Boolean).join(' ');
+}
 
 /** The chosen severity, or else that of the field's place. */
 export const severityOf = (values: Values, field: Field | undefined): string =>

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { reviewOf } from './support.ts';
+
+const MAIN = `import express from 'express';
+import './log.js';
+express().get('/', async (req, res) => res.json(await fetch('https://meters.example.com'))).listen(3000);`;
+const FEED = `import { Kafka } from 'kafkajs';
+export async function startFeed() {
+  const consumer = new Kafka({ brokers: [process.env.BROKER] }).consumer({ groupId: 'meters' });
+  await consumer.subscribe({ topic: 'meter.added' });
+  await consumer.run({ eachMessage: async () => { await fetch('https://feed.example.com', { method: 'POST' }); } });
+}`;
+const manifest = (scripts = {}) =>
+  JSON.stringify({
+    name: 'meter',
+    private: true,
+    scripts: { start: 'node src/main.js', ...scripts },
+    dependencies: { express: '5', kafkajs: '2', stripe: '18' },
+  });
+const FILES = { 'package.json': manifest(), 'src/main.js': MAIN, 'src/log.js': 'console.log(1);', 'src/jobs/feed.js': FEED };
+const LARGE = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`src/values/v${index}.js`, `export const v${index} = 1;`]));
+
+async function shown(files) {
+  const { pageAgenda, pageDependencies } = await reviewOf(files);
+  return { peers: pageDependencies.map(({ name }) => name).sort(), paths: [...new Set(pageAgenda.map(({ at }) => at.path))].sort() };
+}
+
+describe('code that nothing starts', () => {
+  it('is neither a dependency nor in "Start here", but keeps its findings and is named as not seen', async () => {
+    expect(await shown(FILES)).toEqual({ peers: ['meters.example.com'], paths: ['src/main.js'] });
+    const { findings, blindSpots } = await reviewOf(FILES);
+    expect(findings.map(({ location }) => location.path)).toContain('src/jobs/feed.js');
+    expect(JSON.stringify(blindSpots)).toContain('src/jobs/feed.js');
+  });
+
+  it.each([
+    ['an import', { 'src/main.js': `import { startFeed } from './jobs/feed.js';\nstartFeed();\n${MAIN}` }],
+    [
+      'a computed import',
+      { 'src/main.js': `for (const name of process.argv) (await import(\`./jobs/\${name}.js\`)).startFeed();\n${MAIN}` },
+    ],
+    [
+      'a barrel',
+      {
+        'src/main.js': `import { one } from './jobs/index.js';\nconsole.log(one);\n${MAIN}`,
+        'src/jobs/index.js': "export * from './one.js';\nexport * from './feed.js';",
+        'src/jobs/one.js': 'export const one = 1;',
+        'src/jobs/feed.js': `${FEED}\nexport const started = startFeed();`,
+      },
+    ],
+    ['a script', { 'package.json': manifest({ feed: 'node src/jobs/feed.js' }) }],
+    [
+      'a start that was not traced',
+      { 'package.json': manifest({ start: './run' }), 'src/main.js': `export default ${JSON.stringify(MAIN)}` },
+    ],
+  ])('is not code that %s may load', async (_name, files) => {
+    expect((await shown({ ...FILES, ...files })).peers).toContain('Kafka');
+  });
+
+  it('includes a function that nothing calls, in a large repository', async () => {
+    const unused = `import Stripe from 'stripe';\nexport const version = 1;
+      export const refundAll = (charge) => new Stripe(process.env.KEY).refunds.create({ charge });\n${FEED}`;
+    const files = { ...FILES, ...LARGE, 'src/jobs/feed.js': unused };
+    const main = (names) => `import { ${names} } from './jobs/feed.js';\nconsole.log(${names});\n${MAIN}`;
+    expect(await shown({ ...files, 'src/main.js': main('version') })).toEqual({ peers: ['meters.example.com'], paths: ['src/main.js'] });
+    expect((await shown({ ...files, 'src/main.js': main('startFeed, refundAll') })).peers).toEqual(
+      expect.arrayContaining(['Kafka', 'Stripe']),
+    );
+  });
+});
