@@ -106,7 +106,7 @@ describe('the page of a team', () => {
     expect(text).toMatch(
       /POST \/g.+\n +<details>\n +<summary>4 settled[^#]+☑.+POST \/a.+\*\*Fine:\*\* A sweep repairs it \(Ada, 2026-02-01/,
     );
-    expect(text).toContain('**Progress:** 10 questions open, 0 of 10 guidelines rated, no outcome yet.');
+    expect(text).toContain('**Progress:** 3 hotspots to judge, 10 questions open, 0 of 10 guidelines rated, no outcome yet.');
     expect(text).not.toContain('## Answers');
     expect(visibleWords(text)).toBeLessThan(visibleWords(blank));
     expect(violations('review', await json(root))).toEqual([]);

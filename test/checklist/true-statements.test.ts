@@ -61,9 +61,11 @@ it.each([
 it.each([
   ['a marker that lasts a week', '`nudged:${req.body.user}`', 604800, false],
   ['a key that lasts a minute', '`nudged:${req.body.user}`', 60, true],
+  ['a key that another route deletes', '`export:${req.body.user}`', 604800, true],
   ['a lock that lasts a week', '`lock:${req.body.user}`', 604800, true],
 ])('lists %s among the locks or not', async (_name, key, seconds, isLock) => {
-  const { pageTables } = await review(route(`if (!(await redis.set(${key}, '1', 'EX', ${seconds}, 'NX'))) return;\n${SEND}`));
+  const finish = route('await redis.del(`export:${req.body.user}`);', '/finish');
+  const { pageTables } = await review(finish + route(`if (!(await redis.set(${key}, '1', 'EX', ${seconds}, 'NX'))) return;\n${SEND}`));
   expect(pageTables.some(({ id }) => id === 'locks')).toBe(isLock);
 });
 

@@ -77,7 +77,7 @@ it('asks again when the function changes, and follows a rename', async () => {
 
 it('tells a team that only rates how far it is', async () => {
   expect(await answer(placesProject(), 'G4', '--rating', 'met', '--why', 'No clocks')).toBe(
-    'Recorded G4.\nProgress: 10 questions open, 1 of 10 guidelines rated, no outcome yet.\n',
+    'Recorded G4.\nProgress: 3 hotspots to judge, 10 questions open, 1 of 10 guidelines rated, no outcome yet.\n',
   );
 });
 

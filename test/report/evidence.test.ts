@@ -24,7 +24,7 @@ async function run(root: string, ...args: string[]) {
 describe('the evidence of a guideline', () => {
   it('counts four routes and their calls once each, with questions apart', async () => {
     const review = JSON.parse(await run(shop(), 'review', '--format', 'json')) as Review;
-    expect(review.guidelines[0]?.evidence).toEqual({ total: 8, holds: 6, breaks: 2, accepted: 0, unknown: 0, questions: 2 });
+    expect(review.guidelines[0]?.evidence).toEqual({ total: 7, holds: 6, breaks: 1, accepted: 0, unknown: 0, questions: 2 });
   });
 
   it('is compared, also from a report that has no counts', async () => {
@@ -34,7 +34,7 @@ describe('the evidence of a guideline', () => {
     writeFileSync(path.join(root, 'old.json'), JSON.stringify({ ...review, guidelines }));
     writeFileSync(path.join(root, 'src/rates.ts'), source([TIMED, TIMED, TIMED, TIMED]));
     const { changes } = JSON.parse(await run(root, 'review', '--since', 'old.json', '--json')) as Review;
-    expect(changes?.evidence?.[0]).toMatchObject({ guideline: 1, from: { breaks: 2 } });
+    expect(changes?.evidence?.[0]).toMatchObject({ guideline: 1, from: { breaks: 1 } });
   });
 });
 

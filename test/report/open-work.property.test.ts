@@ -119,7 +119,7 @@ it('every format prints the same open work, with the same severities and in the 
       }
 
       const serious = expected.filter((work) => /^(?:critical|high)/.test(work));
-      const start = workIn(between(html, 'class="card agenda"', '</ol>'), /<li/, titles);
+      const start = workIn(between(html, 'id="start"', '</ol>'), /<li/, titles);
       expect(start.slice(0, serious.length)).toEqual(serious);
       expect(start.length).toBeLessThanOrEqual(Math.max(3, serious.length));
       for (const text of [md, summary]) expect(workIn(between(text, 'Start here\n', 'Summary\n'), /^ *\d+\. /m, titles)).toEqual(start);

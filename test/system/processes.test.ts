@@ -83,6 +83,22 @@ describe('functions', () => {
     expect(await hostsOf({ ...files, ...container })).toEqual({ atlas: ['places'], worker: ['images'] });
   });
 
+  it('keep the name of their package, also in the settings, where a container has none of its own', async () => {
+    const beside = { ...files, 'src/worker.js': WORKER, Dockerfile: image('node src/worker.js') };
+    expect(await reviewOf(beside, '--service', 'studio')).toMatchObject({ service: 'atlas' });
+    const settings = JSON.stringify({ services: [{ name: 'orders', directory: '.' }] });
+    expect(await hostsOf({ ...beside, 'fallacies.config.json': settings })).toEqual({ orders: ['places'], 'studio-container': ['images'] });
+  });
+
+  it('leave a Compose service alone that may start a server', async () => {
+    const served = {
+      'server.js': `${API}\nexport const version = 1;`,
+      Dockerfile: image('./run'),
+      'compose.yml': compose({ api: './serve' }),
+    };
+    expect(await hostsOf({ ...files, ...served })).toEqual({ api: ['prices'], atlas: ['places'] });
+  });
+
   it('are not doubled by the Compose service that runs them locally, whose name selects them with a note', async () => {
     const local = { ...files, Dockerfile: image('./run'), 'compose.yml': compose({ backend: 'npx serverless offline' }) };
     expect(await hostsOf(local)).toEqual({ atlas: ['places'] });
@@ -96,17 +112,22 @@ describe('functions', () => {
 
   it.each([
     ['names only another file', serverless(), false],
+    ['names only another file, and nothing else uses this one', serverless(), true, ''],
     ['names a file that was not found', serverless('atlas', '  other:\n    handler: build/bundle.handler\n'), true],
     ['has a handler that is set at deployment', serverless('atlas', '  other:\n    handler: ${env:HANDLER}\n'), true],
-  ])('include an export called handler, unless the manifest says otherwise: it %s', async (_name, text, isFunction) => {
-    const { findings } = await reviewOf({
-      ...files,
-      'package.json': manifest({}, { '@types/aws-lambda': '8' }),
-      'serverless.yml': text,
-      'src/tally.js': "export const handler = async () => { fetch('https://tally.example.com', { method: 'POST' }); };",
-    });
-    expect(findings.some(({ messageId }) => messageId === 'leftRunning')).toBe(isFunction);
-  });
+  ])(
+    'include an export called handler, unless the manifest says otherwise: it %s',
+    async (_name, text, isFunction, batch = "import { handler } from './tally.js';\nawait handler();") => {
+      const { findings } = await reviewOf({
+        ...files,
+        'package.json': manifest({}, { '@types/aws-lambda': '8' }),
+        'serverless.yml': text,
+        'src/batch.js': batch,
+        'src/tally.js': "export const handler = async () => { fetch('https://tally.example.com', { method: 'POST' }); };",
+      });
+      expect(findings.some(({ messageId }) => messageId === 'leftRunning')).toBe(isFunction);
+    },
+  );
 });
 
 describe('a sentence', () => {

@@ -17,7 +17,7 @@ const manifest = (scripts = {}) =>
     scripts: { start: 'node src/main.js', ...scripts },
     dependencies: { express: '5', kafkajs: '2', stripe: '18' },
   });
-const FILES = { 'package.json': manifest(), 'src/main.js': MAIN, 'src/log.js': 'console.log(1);', 'src/jobs/feed.js': FEED };
+const FILES = { 'package.json': manifest(), 'src/main.js': MAIN, 'src/log.js': 'console.log(1);', 'src/feed.js': FEED };
 const LARGE = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`src/values/v${index}.js`, `export const v${index} = 1;`]));
 
 async function shown(files) {
@@ -29,26 +29,24 @@ describe('code that nothing starts', () => {
   it('is neither a dependency nor in "Start here", but keeps its findings and is named as not seen', async () => {
     expect(await shown(FILES)).toEqual({ peers: ['meters.example.com'], paths: ['src/main.js'] });
     const { findings, blindSpots } = await reviewOf(FILES);
-    expect(findings.map(({ location }) => location.path)).toContain('src/jobs/feed.js');
-    expect(JSON.stringify(blindSpots)).toContain('src/jobs/feed.js');
+    expect(findings.map(({ location }) => location.path)).toContain('src/feed.js');
+    expect(JSON.stringify(blindSpots)).toContain('src/feed.js');
   });
 
   it.each([
-    ['an import', { 'src/main.js': `import { startFeed } from './jobs/feed.js';\nstartFeed();\n${MAIN}` }],
-    [
-      'a computed import',
-      { 'src/main.js': `for (const name of process.argv) (await import(\`./jobs/\${name}.js\`)).startFeed();\n${MAIN}` },
-    ],
+    ['an import', { 'src/main.js': `import { startFeed } from './feed.js';\nstartFeed();\n${MAIN}` }],
+    ['a computed import', { 'src/main.js': `for (const name of process.argv) (await import(\`./\${name}.js\`)).startFeed();\n${MAIN}` }],
     [
       'a barrel',
       {
-        'src/main.js': `import { one } from './jobs/index.js';\nconsole.log(one);\n${MAIN}`,
-        'src/jobs/index.js': "export * from './one.js';\nexport * from './feed.js';",
-        'src/jobs/one.js': 'export const one = 1;',
-        'src/jobs/feed.js': `${FEED}\nexport const started = startFeed();`,
+        'src/main.js': `import { one } from './all.js';\nconsole.log(one);\n${MAIN}`,
+        'src/all.js': "export * from './one.js';\nexport * from './feed.js';",
+        'src/one.js': 'export const one = 1;',
+        'src/feed.js': `${FEED}\nexport const started = startFeed();`,
       },
     ],
-    ['a script', { 'package.json': manifest({ feed: 'node src/jobs/feed.js' }) }],
+    ['a path from the root', { 'src/main.js': `require.main.require('./src/feed').startFeed();\n${MAIN}` }],
+    ['a script', { 'package.json': manifest({ feed: 'node src/feed.js' }) }],
     [
       'a start that was not traced',
       { 'package.json': manifest({ start: './run' }), 'src/main.js': `export default ${JSON.stringify(MAIN)}` },
@@ -57,11 +55,20 @@ describe('code that nothing starts', () => {
     expect((await shown({ ...FILES, ...files })).peers).toContain('Kafka');
   });
 
+  it.each([
+    ['a folder that nothing imports', 'tasks/feed.js', FEED],
+    ['the index of a folder', 'src/index.js', FEED],
+    ['a script', 'src/feed.js', `${FEED.replace('export ', '')}\nstartFeed().catch(console.error);`],
+  ])('is not %s, which a library or a host may start', async (_name, path, text) => {
+    const { 'src/feed.js': _moved, ...files } = FILES;
+    expect((await shown({ ...files, [path]: text })).peers).toContain('Kafka');
+  });
+
   it('includes a function that nothing calls, in a large repository', async () => {
     const unused = `import Stripe from 'stripe';\nexport const version = 1;
       export const refundAll = (charge) => new Stripe(process.env.KEY).refunds.create({ charge });\n${FEED}`;
-    const files = { ...FILES, ...LARGE, 'src/jobs/feed.js': unused };
-    const main = (names) => `import { ${names} } from './jobs/feed.js';\nconsole.log(${names});\n${MAIN}`;
+    const files = { ...FILES, ...LARGE, 'src/feed.js': unused };
+    const main = (names) => `import { ${names} } from './feed.js';\nconsole.log(${names});\n${MAIN}`;
     expect(await shown({ ...files, 'src/main.js': main('version') })).toEqual({ peers: ['meters.example.com'], paths: ['src/main.js'] });
     expect((await shown({ ...files, 'src/main.js': main('startFeed, refundAll') })).peers).toEqual(
       expect.arrayContaining(['Kafka', 'Stripe']),

@@ -2,7 +2,6 @@
 import type { ServiceOverride } from '../deployment.ts';
 import type { Projects } from './projects.ts';
 import { addEvidence, type Draft, type Registry } from './registry.ts';
-import { hasUnstartedScript } from './split-processes.ts';
 
 /** Makes each such copy a part of the service whose code it runs. Its name is no alias: an answer about it says nothing of production. */
 export function mergeDevelopmentTwins(projects: Projects, registry: Registry, overrides: readonly ServiceOverride[]): void {
@@ -27,7 +26,11 @@ function runsFunctionsLocally(projects: Projects, registry: Registry, copy: Draf
   const isBeside = service.functions.length > 0 && service.directory === directory && service.language === language;
   const isOnlyComposed = workloads.length > 0 && workloads.every(({ format }) => format === 'compose');
   const startsNothing = entries.length + functions.length === 0 && projects.frameworkOf(directory) === undefined;
-  return registry.splits && isBeside && isOnlyComposed && startsNothing && !hasUnstartedScript(projects, registry, directory);
+  if (!registry.splits || !isBeside || !isOnlyComposed || !startsNothing) return false;
+  const reached = new Set(projects.awaitedBy(registry.drafts.flatMap((draft) => draft.entries)));
+  return projects
+    .filesOf(directory)
+    .every((path) => reached.has(path) || (projects.code.activityIn(path)?.kind ?? 'handler') === 'handler');
 }
 
 function isOnlyForDevelopment({ workloads, functions }: Draft): boolean {

@@ -27,7 +27,12 @@ export function applyOverride(repository: Repository, registry: Registry, overri
       draft.entries.every(({ path }) => override.entries?.includes(path)) ||
       (draft.functions.length === 0 && draft.entries[0]?.path === entries[0]?.path));
   const language = entries.length > 0 ? 'javascript' : (projectLanguage(repository, directory) ?? 'javascript');
-  const draft = named ?? registry.drafts.find(isRenamed) ?? registry.create(name, { directory, language });
+  const fitting = registry.drafts.filter(isRenamed);
+  const draft =
+    named ??
+    fitting.find(({ functions }) => functions.length > 0 && registry.splits) ??
+    fitting[0] ??
+    registry.create(name, { directory, language });
   if (entries.length > 0 || draft.directory !== directory) {
     draft.entries = entries;
     draft.untraced = undefined;

@@ -57,7 +57,7 @@ function runnerOfRest(projects: Projects, registry: Registry, family: Family): D
 }
 
 /** Whether a file that runs when it is loaded starts a process, and no service loads it. */
-export function hasUnstartedScript(projects: Projects, { drafts }: Registry, directory: string): boolean {
+function hasUnstartedScript(projects: Projects, { drafts }: Registry, directory: string): boolean {
   const reached = new Set(projects.awaitedBy(drafts.flatMap(({ entries }) => entries)));
   return projects
     .filesOf(directory)

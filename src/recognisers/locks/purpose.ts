@@ -4,7 +4,7 @@ import { mentionsDoneMarker, mentionsInProgress, mentionsLock, snakeCase, TIME_W
 import { argumentIds, literalAt, type CallEvent } from '../../link/ir/index.ts';
 import type { LockAcquisition } from '../../link/program-facts.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
-import { keyText } from '../../models/side-effects/index.ts';
+import { areDisjointKeys, keyText, sideEffectsAt } from '../../models/side-effects/index.ts';
 import { electsLeader } from './leadership/election.ts';
 import type { Acquisition, Primitive } from './model/acquisition.ts';
 import { RELEASED_ON_CANCELLATION, type Ttl } from './model/site-fields.ts';
@@ -55,7 +55,13 @@ const HOUR_MS = 3_600_000;
 
 /** For a key that is never released: it lasts so long that it marks something as done, such as a reminder. */
 export function isLongMarker(program: Program, ref: CallRef, primitive: Primitive, ttl: Ttl): boolean {
-  return ttl.kind === 'finite' && (ttl.ms ?? 0) >= HOUR_MS && !looksLikeLock(primitive, namesOf(program, ref, primitive));
+  const isLong = ttl.kind === 'finite' && (ttl.ms ?? 0) >= HOUR_MS;
+  if (!isLong || primitive.key === undefined || looksLikeLock(primitive, namesOf(program, ref, primitive))) return false;
+  // Another function of the file may end the work that the key stands for.
+  const key = keyText(program, primitive.key);
+  return ref.unit.facts.calls
+    .flatMap((call) => sideEffectsAt(program, { unit: ref.unit, call }))
+    .every(({ operation, resource }) => operation !== 'delete' || resource.key === undefined || areDisjointKeys(key, resource.key));
 }
 
 function usesLockApi({ operation, unresolvedHelper }: Primitive): boolean {
