@@ -199,6 +199,7 @@ describe('the HTML report', () => {
     await page.locator('.place', { hasText: 'Row 200 ' }).getByLabel('Fine', { exact: true }).check();
     await page.keyboard.type('Only a cache');
     await page.getByText('295 more').click();
+    await page.getByLabel('Approved', { exact: true }).check();
     expect((await page.pdf({ format })).toString('latin1').split(/\/Type \/Page\b/).length - 1).toBeLessThanOrEqual(4);
     await page.emulateMedia({ media: 'print' });
     const printed = await page.locator('main').innerText();

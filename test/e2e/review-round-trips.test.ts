@@ -175,7 +175,7 @@ it('reopens a fixed risk with a new owner, and takes back the reopening of an ac
     reviewerRisks: [{ id: 'sold-twice', owner: 'seats' }],
     closedRisks: [{ outcome: { status: 'accepted', why: 'Rare', expires: '2099-01-31' } }],
   });
-  expect(await page.locator('#since-meeting').innerText()).toMatch(/sold-twice\. \(high risk\)[^]*reopened/i);
+  expect(await page.locator('#since-meeting').innerText()).toMatch(/reopened\s+sold-twice\s+A high risk/);
 });
 
 it('shows the earlier reason of a reopened place, and prints an earlier outcome without its boxes', async () => {
