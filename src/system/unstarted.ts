@@ -12,7 +12,7 @@ export function unstartedFiles({ files, deployment, topology, packageOf, disuse 
     return own.length > 0 && own.every(({ entries, untraced }) => entries.length > 0 && untraced === undefined);
   };
   const rest = files.filter((path) => !reached.has(path));
-  const loaded = topology.filesUsedBy(rest.filter((path) => !disuse.isUnloaded(path, isStartKnown(path))));
+  const loaded = topology.filesUsedBy(rest.filter((path) => !disuse.isUnloaded(path, isStartKnown(path) ? reached : undefined)));
   return new Set(rest.filter((path) => !loaded.has(path)));
 }
 

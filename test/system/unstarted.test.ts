@@ -45,7 +45,7 @@ describe('code that nothing starts', () => {
         'src/feed.js': `${FEED}\nexport const started = startFeed();`,
       },
     ],
-    ['a path from the root', { 'src/main.js': `require.main.require('./src/feed').startFeed();\n${MAIN}` }],
+    ['a path from the root', { 'src/main.js': `require.main.require('./feed').startFeed();\n${MAIN}` }],
     ['a script', { 'package.json': manifest({ feed: 'node src/feed.js' }) }],
     [
       'a start that was not traced',
