@@ -13,7 +13,10 @@ const load = createRequire(import.meta.url);
 export function readConfig(repository: Repository, path: string, affects: readonly Topic[]): Tree | undefined {
   if (/\.ya?ml$/.test(path)) return readYaml(repository, path, affects);
   const isToml = TOML_FILE.test(path);
-  const parsed = repository.guard(path, affects, () => (isToml ? parseToml : parseJsonc)(path, repository.text(path, affects)));
+  const text = repository.text(path, affects);
+  // A file that could not be read is a blind spot already.
+  if (repository.host.readSource(path).text === undefined) return undefined;
+  const parsed = repository.guard(path, affects, () => (isToml ? parseToml : parseJsonc)(path, text));
   if (parsed === undefined) return undefined;
   if (!(parsed instanceof Tree)) repository.report('broken', parsed, `The file is not valid ${isToml ? 'TOML' : 'JSON'}.`, affects);
   else if (parsed.content.fields === undefined) repository.report('broken', parsed.at, 'The file does not hold a JSON object.', affects);
