@@ -17,7 +17,7 @@ import { ratioSpread, spread } from '../speed/spread.ts';
 import { compareRatios, documentedRatios, type Ratios } from './parser-ratios.ts';
 
 const PARTS = ['cli', 'editor', 'parser', 'scale'];
-const MEASUREMENTS = new URL('../../docs/measurements.md', import.meta.url);
+const MEASUREMENTS = new URL('../measurements.md', import.meta.url);
 const USAGE = `npm run bench -- release DIR --base CHECKOUT --edit FILE    compares time and memory with another built checkout
   --runs N             rounds of the command line (default: 5)
   --only PART          ${PARTS.join(', ')} (default: all); scale needs no other argument`;

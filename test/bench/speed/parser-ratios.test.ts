@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { compareRatios, documentedRatios } from '../../../bench/release/parser-ratios.ts';
 
-const DOCS = readFileSync(new URL('../../../docs/measurements.md', import.meta.url), 'utf8');
+const DOCS = readFileSync(new URL('../../../bench/measurements.md', import.meta.url), 'utf8');
 const TABLES = `| Repository | Parser alone | Keystroke | Save |
 |---|---|---|---|
 | shop | 40 | 80 | 400 |
