@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import type { Profiler } from 'node:inspector';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ESLint } from 'eslint';
@@ -107,5 +108,28 @@ describe.each(['eslint8', 'eslint9', 'eslint'] as const)('the command of %s', (l
     const { status, messages } = lint({ 'src/routes/fallacies.config.json': '{ "rulez": {} }' }, ['src']);
     expect(status).toBe(1);
     expect(messages.at(-1)?.message).toContain('src/routes/fallacies.config.json:1');
+  });
+});
+
+describe('the record of what each result read, which only a save needs', () => {
+  const command = (linter: keyof typeof ESLINT_FOLDERS) => path.join(ESLINT_FOLDERS[linter], 'bin/eslint.js');
+  const host = `new (require(${JSON.stringify(ESLINT_FOLDERS.eslint)}).ESLint)().lintFiles('src/http.js')`;
+
+  it.each([
+    ['the command', [command('eslint'), '.'], false],
+    ['the command of ESLint 8', [command('eslint8'), '.'], false],
+    ['its link in .bin', [path.join(project, 'node_modules/.bin/eslint'), '.'], false],
+    ['its workers', [command('eslint'), '--concurrency', '2', '.'], false],
+    ['another host', ['--eval', host], true],
+  ])('under %s', (_, args, isRecorded) => {
+    root = layOut({ ...service, 'eslint.config.js': configWith().replace('configs.recommended', 'configs.editor') });
+    const coverage = path.join(root, '.git/coverage');
+    const env = { ...process.env, NODE_V8_COVERAGE: coverage, FALLACIES_CACHE_LOCATION: path.join(root, '.git/cache') };
+    spawnSync(process.execPath, args, { cwd: root, env });
+    const called = readdirSync(coverage)
+      .flatMap((file) => (JSON.parse(readFileSync(path.join(coverage, file), 'utf8')) as Profiler.TakePreciseCoverageReturnType).result)
+      .flatMap(({ functions }) => functions.filter(({ ranges }) => ranges[0].count > 0).map(({ functionName }) => functionName));
+    expect(called).toContain('evaluateUncached');
+    expect(called.includes('isOutdated')).toBe(isRecorded);
   });
 });

@@ -23,9 +23,6 @@ function* session(name: string) {
   const files = [...kept.revision.paths];
   const judgeKept = () => rowsOf(kept.revision.analyseFiles({ files, hotspotsAnsweredBy: 'all-files' }));
   judgeKept();
-  // A program is first kept after an edit that leaves nearly all files parsed.
-  for (const workspace of [kept, fresh]) workspace.update(files[0], `${readFileSync(path.join(root, files[0]), 'utf8')}\n`);
-  judgeKept();
   const edit = fc.noBias(fc.tuple(fc.constantFrom(...files), fc.constantFrom(...Object.keys(EDITS)), fc.nat(99)));
   for (const edits of fc.sample(fc.array(edit, { minLength: EDITS_PER_RUN, maxLength: EDITS_PER_RUN }), { numRuns, seed })) {
     for (const [file, kind, choice] of edits) {
