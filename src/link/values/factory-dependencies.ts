@@ -29,7 +29,7 @@ export function withDependencies(program: Program, ref: CallRef, callee: Abstrac
   const key = parameterPathKey(callee);
   const passed =
     cachedResult(evaluation, dependencies, key, 1) ??
-    computeAndCache(evaluation, dependencies, { key, jumps: 1, at: undefined }, () => agreedValue(program, callee, resolve));
+    computeAndCache(evaluation, dependencies, { key, cost: 1, at: undefined }, () => agreedValue(program, callee, resolve));
   return passed.is === 'choice' || isCallable(passed) ? passed : callee;
 }
 
