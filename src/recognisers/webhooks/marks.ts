@@ -51,14 +51,18 @@ export function markApartFrom(program: Program, write: Step, steps: readonly Ste
 }
 
 /** Before a write that adds something, any claim serves as a mark, such as a payment's row or an order's status. */
-export function claimOfAddition(program: Program, write: Step, steps: readonly Step[]): Step | undefined {
-  if (valueMovedAt(program, write, false) !== undefined) {
-    const guard = guardOfValue(program, write, steps);
-    if (guard.kind === 'atomic') return guard.claim;
-  }
-  const claim = separateClaimOf(program, write, { effects: inStage(steps, write.stage), complete: false }, write.attempt);
-  return steps.find((step) => step === claim);
-}
+export const claimOfAddition = defineQuery(
+  (program: Program, write: Step, steps: readonly Step[]): Step | undefined => {
+    if (valueMovedAt(program, write, false) !== undefined) {
+      const guard = guardOfValue(program, write, steps);
+      if (guard.kind === 'atomic') return guard.claim;
+    }
+    const claim = separateClaimOf(program, write, { effects: inStage(steps, write.stage), complete: false }, write.attempt);
+    return steps.find((step) => step === claim);
+  },
+  // A handler's steps come with or without the commands of its pipelines.
+  { variant: (_program, _write, steps) => steps.length },
+);
 
 /** The writes that add a row or key whose name says that it records deliveries. */
 export const marksAmong = defineQuery((program: Program, steps: readonly Step[]): readonly Step[] =>
