@@ -199,3 +199,9 @@ describe('the code that is shown', () => {
     });
   });
 });
+
+it.each(Object.entries(SAMPLES))('digests each line of %s alike, whichever lines were cited before', (path, text) => {
+  const root = scratch(SAMPLES);
+  const shared = openCitations(root);
+  for (const line of linesOf(text).toReversed()) expect(shared.cite({ path, line })).toEqual(openCitations(root).cite({ path, line }));
+});
