@@ -1,6 +1,6 @@
 /** Which syntax can guard a write against a repeat or a late writer. */
 import { withoutRowLocks } from '../../catalog/index.ts';
-import { locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import type { Location, StoreSyntax, WriteSyntax } from '../../link/program-facts.ts';
 import { limits } from '../../link/query/index.ts';
 import type { Program } from '../../link/values/index.ts';
@@ -55,10 +55,7 @@ export function canHoldRowLock(program: Program, access: Access): boolean {
 
 /** The request to a store around a place, or else in the nearest function around it that has one. A database outranks its cache. */
 export function storeAccessAt(program: Program, unit: FileUnit, place: Location): Access | undefined {
-  const isAround = ({ span }: Pick<CallEvent, 'span'>): boolean => {
-    const { start, end } = locate(unit, span);
-    return start.offset <= place.start.offset && place.end.offset <= end.offset;
-  };
+  const isAround = ({ span }: Pick<CallEvent, 'span'>): boolean => span[0] <= place.start.offset && place.end.offset <= span[1];
   const { calls, functions } = unit.facts;
   const bodies = functions.filter(isAround).map(({ id }) => calls.filter((call) => call.function === id));
   const [own = [], ...outer] = bodies.reverse();

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { analyse } from '../../../src/api/index.ts';
 import { answers, check } from '../../support/rules/first-examples.ts';
+import { scratch } from '../../support/scratch.ts';
 
 const RULE = 'no-wall-clock-ordering';
 const SORT = 'export const arrange = (all) => all.sort((a, b) => a.at - b.at);';
@@ -207,5 +209,38 @@ describe('the clock as a counter', () => {
       'const nextSeq = () => Date.now(); export const make = (payload) => ({ payload, seq: nextSeq() });',
     );
     expect(findings).toHaveLength(1);
+  });
+});
+
+describe('a field with many stamps', () => {
+  const makers = (...names: string[]) => names.map((name) => `export const ${name} = (id) => ({ host: id, at: Date.now() });`).join('\n');
+
+  it.each([
+    ['the nearest three', `${makers('a', 'b', 'c', 'd')}\n${SORT}\n${makers('e', 'f', 'g')}`, [3, 4, 6]],
+    [
+      'the one in its function first',
+      `export function run(all, id) { all.push({ host: id, at: Date.now() });${' '.repeat(400)}\nreturn all.sort((a, b) => a.at - b.at); }
+      ${makers('a', 'b', 'c')}`,
+      [1, 3, 4],
+    ],
+  ])('cites %s', async (_, code, lines) => {
+    const { findings } = await check(RULE, code);
+    expect(findings.map(({ related }) => related.map(({ location }) => location.start.line))).toEqual([lines]);
+  });
+
+  it('answers the hotspot at a reading that it does not cite', async () => {
+    const code = `export function first(id) { const at = Date.now(); return { host: id, at, position: at }; }\n${makers('a', 'b', 'c')}`;
+    expect((await check(RULE, code)).hotspots).toHaveLength(1);
+    const { findings, hotspots } = await check(RULE, `${code}\n${SORT}`);
+    expect(findings[0].related.map(({ location }) => location.start.line)).toEqual([2, 3, 4]);
+    expect(hotspots).toEqual([]);
+  });
+
+  it('leaves the finding to an id that is made from a reading that it would not cite', async () => {
+    const save = `import Redis from 'ioredis'; const redis = new Redis();
+      export async function save(id) { const at = Date.now(); await redis.set('order:' + at, id); return { id: 'order-' + at, host: id, at }; }`;
+    const root = scratch({ 'a.ts': `${save}\n${makers('a', 'b', 'c')}\n${SORT}` });
+    const { findings } = await analyse({ root, rules: [RULE, 'no-wall-clock-id'] });
+    expect(findings.map(({ rule }) => rule)).toEqual(['no-wall-clock-id']);
   });
 });

@@ -1,9 +1,12 @@
 /** Where to look for code that is related to an expression: in its function, its class or the whole program. */
-import { contains, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { contains, SpanIndex, type FileUnit, type FunctionFacts, type Span } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 
 /** In characters. A longer function usually registers many handlers that have nothing to do with each other. */
 const MAX_SCOPE_LENGTH = 40_000;
+
+const functionIndex = defineLocalQuery(({ facts }: FileUnit) => new SpanIndex(facts.functions));
 
 /**
  * The function around a span, counting callbacks as part of the function that contains them.
@@ -11,7 +14,7 @@ const MAX_SCOPE_LENGTH = 40_000;
  */
 export function owningFunctionAt(unit: FileUnit, span: Span): FunctionFacts | undefined {
   let scope: FunctionFacts | undefined;
-  for (const fn of unit.facts.functions) {
+  for (const fn of functionIndex(unit).near(span)) {
     if (contains(fn.span, span) && (scope === undefined || contains(scope.span, fn.span))) scope = fn;
   }
   while (scope !== undefined && belongsToParentScope(unit, scope)) {

@@ -2,6 +2,7 @@
 import { spacedWords } from '../../../link/heuristics/index.ts';
 import { contains, isSameSyntax, literalAt, usesOfValue } from '../../../link/ir/index.ts';
 import type { FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 import { namesInChain, textOf, variableNamesOf } from '../../../link/values/index.ts';
 
 export const WHOLE_FILE: Span = [0, Number.POSITIVE_INFINITY];
@@ -64,5 +65,15 @@ export function isSameExpression(unit: FileUnit, a: ValueId, b: ValueId | undefi
   return isSameSyntax(unit, a, b, (leftId, rightId) => {
     const [left, right] = [unit.value(leftId), unit.value(rightId)];
     return left?.kind === 'member' && right?.kind === 'member' && left.property === right.property && left.object === right.object;
+  });
+}
+
+const choicesIn = defineLocalQuery((unit: FileUnit): readonly ValueId[] => findValues(unit, ({ kind }) => kind === 'choice'));
+
+/** Like `findValues`, for a search that is made at each comparison. */
+export function findChoices(unit: FileUnit, matches: (value: Extract<Value, { kind: 'choice' }>) => boolean): readonly ValueId[] {
+  return choicesIn(unit).filter((id) => {
+    const value = unit.value(id);
+    return value?.kind === 'choice' && matches(value);
   });
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../link/heuristics/index.ts';
 import { argumentId, argumentIds, callsNamed, literalAt } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 import { isOnInstant } from '../../../models/clock/index.ts';
 import { valueKind } from '../code/values.ts';
 
@@ -37,14 +38,14 @@ const EQUALITY_OPERATORS = new Set(['==', '===', '!=', '!==']);
 const COMPARISON_CALLS = ['isBefore', 'isAfter', 'isSameOrBefore', 'isSameOrAfter', 'isPast', 'isFuture'];
 
 /** Every comparison in the file, whether or not its operands are times. */
-export function comparisonsIn(unit: FileUnit): readonly Comparison[] {
+export const comparisonsIn = defineLocalQuery((unit: FileUnit): readonly Comparison[] => {
   const byOperator = unit.index.comparisons.flatMap(({ event: { operator, span, value, left, right }, function: fn }) => {
     const equality = EQUALITY_OPERATORS.has(operator);
     if (!equality && !RELATIONAL_OPERATORS.has(operator)) return [];
     return [{ span, function: fn, value, equality, ...comparedOperands(unit, { left, right }) }];
   });
   return [...byOperator, ...callsNamed(unit, COMPARISON_CALLS).flatMap((call) => comparisonByCall(unit, call) ?? [])];
-}
+});
 
 /** Whether the comparison tests which operand is later, rather than their equality or distance. */
 export function testsOrder({ equality, limit }: Comparison): boolean {

@@ -6,7 +6,7 @@ import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { withoutOwnConversion } from '../../../models/clock/index.ts';
-import { findValues, hasWords, isSameExpression, valueNames } from '../code/values.ts';
+import { findChoices, hasWords, isSameExpression, valueNames } from '../code/values.ts';
 import { bothOrders, type Comparison } from '../comparisons/in-code.ts';
 import { controlledNodes, derivedTests } from '../effects/control-flow.ts';
 import { payloadContains, payloadOf } from '../effects/payloads.ts';
@@ -128,7 +128,7 @@ function selectsRecord(conflict: Conflict): Evidence {
   const { program, unit, incoming, stored, comparison } = conflict;
   if (!comparesSameField(conflict)) return 'none';
   const tests = derivedTests(program, unit, comparison.value);
-  const ternaries = findValues(unit, (value) => value.kind === 'choice' && isAmong(value.test, tests));
+  const ternaries = findChoices(unit, (value) => isAmong(value.test, tests));
   const selected = sourcesOf(unit, [...ternaries, ...valuesReturnedOnConflict(conflict)], { edges: ['choice'] }).ids.flatMap((id) => {
     // Selecting `local.body` counts as selecting `local`. Selecting `local.at` only computes a maximum.
     const value = unit.value(id);

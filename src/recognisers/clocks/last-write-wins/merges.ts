@@ -6,7 +6,7 @@ import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
 import { callsTaking, resultsInCallers } from '../code/calls.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
-import { findValues } from '../code/values.ts';
+import { findChoices } from '../code/values.ts';
 import { testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import { controlledNodes, derivedTests } from '../effects/control-flow.ts';
 import { withAliasesInCallers } from '../effects/payloads.ts';
@@ -39,7 +39,7 @@ function winnerBecomesState(program: Program, unit: FileUnit, comparison: Compar
   const tests = derivedTests(program, unit, comparison.value);
   const controlled = controlledNodes(program, unit, comparison);
 
-  const ternaries = findValues(unit, (value) => value.kind === 'choice' && isAmong(value.test, tests) && value.options.every(isRecord));
+  const ternaries = findChoices(unit, (value) => isAmong(value.test, tests) && value.options.every(isRecord));
   const returnsRecord = controlled.some((node) => node.kind === 'return' && isRecord(node.value));
   const returned = returnsRecord ? resultsInCallers(program, unit, comparison.function) : [];
   const winners = withAliasesInCallers(program, [...ternaries.map((id) => ({ unit, id })), ...returned]);

@@ -2,6 +2,7 @@
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { isWriteTime, LOGICAL_CLOCK } from '../../../link/heuristics/index.ts';
 import { ALIAS, argumentId, argumentIds, literalAt, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
 import { awaitedCall, variableNamesOf, type Program } from '../../../link/values/index.ts';
 import { clockReadingAt, derivationOf, isUnshiftedWallClock, originOf, type ClockReading } from '../../../models/clock/index.ts';
 import { valuesWrittenTo } from '../code/fields.ts';
@@ -58,10 +59,13 @@ export function holdsWriteTime(program: Program, unit: FileUnit, field: string):
 }
 
 /** Whether the file advances the field like a counter, `this.timestamp += 1`, and never sets it from the clock. */
-export function isLogicalCounter(program: Program, unit: FileUnit, field: string): boolean {
-  const written = valuesWrittenTo(unit, field);
-  return written.some((id) => isLogicalClock(program, unit, id)) && !written.some((id) => originOf(program, unit, id)?.is === 'clock');
-}
+export const isLogicalCounter = defineQuery(
+  (program: Program, unit: FileUnit, field: string): boolean => {
+    const written = valuesWrittenTo(unit, field);
+    return written.some((id) => isLogicalClock(program, unit, id)) && !written.some((id) => originOf(program, unit, id)?.is === 'clock');
+  },
+  { variant: (_program, _unit, field) => field },
+);
 
 /** Matches `Math.max(now, previous + 1)`. */
 export function isHybridClock(program: Program, unit: FileUnit, call: CallEvent | undefined): boolean {

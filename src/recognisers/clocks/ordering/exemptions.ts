@@ -4,7 +4,7 @@ import { argumentId, functionBody, isDropped, isSameSyntax, nodesIn } from '../.
 import type { FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
 import { previousCallInChain, type Program } from '../../../link/values/index.ts';
 import type { FieldRead } from '../../../models/clock/index.ts';
-import { nearestName, valueKind } from '../code/values.ts';
+import { findChoices, nearestName, valueKind } from '../code/values.ts';
 import type { Comparison } from '../comparisons/in-code.ts';
 import { isEverSetFromClock, isSetByDatabase } from '../storage/timestamp-fields.ts';
 
@@ -12,7 +12,7 @@ import { isEverSetFromClock, isSetByDatabase } from '../storage/timestamp-fields
 export function computesMinOrMax(unit: FileUnit, comparison: Comparison): boolean {
   const isOperand = (id: ValueId | undefined): boolean => [comparison.left, comparison.right].some((side) => isSameSyntax(unit, side, id));
   return (
-    unit.facts.values.some((value) => value.kind === 'choice' && value.test === comparison.value && isOperand(value.options[0])) ||
+    findChoices(unit, ({ test, options }) => test === comparison.value && isOperand(options[0])).length > 0 ||
     soleStatementsUnder(unit, comparison).some((node) => node.kind === 'write' && isOperand(node.value))
   );
 }

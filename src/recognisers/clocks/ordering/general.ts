@@ -1,6 +1,7 @@
 /** Adds the general hazards of order to a file's sites. A more specific recogniser knows the harm and the cure better, and goes first. */
 import type { FileUnit } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
+import { defineLocalQuery } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { readingsIn } from '../../../models/clock/index.ts';
 import { owningFunctionAt } from '../code/scopes.ts';
@@ -22,14 +23,22 @@ export function overlaps({ location: a }: Located, { location: b }: Located): bo
   return a.path === b.path && a.start.offset < b.end.offset && b.start.offset < a.end.offset;
 }
 
+/** Many sites share one list of readings. */
+const isOnReading = defineLocalQuery((readings: readonly Located[]) =>
+  defineLocalQuery((other: Located): boolean => readings.some((reading) => overlaps(reading, other))),
+);
+
+const scopeOf = defineLocalQuery(({ location: { start, end } }: Located, unit: FileUnit) =>
+  owningFunctionAt(unit, [start.offset, end.offset]),
+);
+
 function isSameFault(program: Program, unit: FileUnit, site: ClockDecision, other: ClockDecision): boolean {
-  if (overlaps(site, other) || site.readings.some((reading) => overlaps(reading, other))) return true;
+  if (overlaps(site, other) || isOnReading(site.readings)(other)) return true;
   if (site.decides === 'version') {
     const isCalledThere = readingsIn(program, unit).some(
       ({ call, wraps }) => call.span[0] === other.location.start.offset && wraps?.reading.call.span[0] === site.location.start.offset,
     );
     return isCalledThere || other.readings.some((reading) => overlaps(reading, site));
   }
-  const [scope, otherScope] = [site, other].map(({ location: { start, end } }) => owningFunctionAt(unit, [start.offset, end.offset]));
-  return site.subject === other.subject && scope === otherScope;
+  return site.subject === other.subject && scopeOf(site, unit) === scopeOf(other, unit);
 }

@@ -28,7 +28,7 @@ import {
   type Span,
   type ValueId,
 } from '../../../link/ir/index.ts';
-import type { ClockDecision } from '../../../link/program-facts.ts';
+import type { ClockDecision, Related } from '../../../link/program-facts.ts';
 import { defineQuery, sitesAt } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import {
@@ -47,7 +47,7 @@ import { listConsumers } from '../effects/payloads.ts';
 import { isConflictResolver } from '../last-write-wins/conflict.ts';
 import { comparedTimeAt } from '../last-write-wins/write-times.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
-import { decisionAt } from '../times/decision.ts';
+import { decisionAt, placeOfReading } from '../times/decision.ts';
 import { sortedLogReads } from './event-logs.ts';
 import { evictsByAge } from './evictions.ts';
 import { ordersStampsOfPeers } from './exchanges.ts';
@@ -59,6 +59,8 @@ import { holdsOnlyOwnStamps } from './own-records.ts';
 import { unlessOneClock } from './second-clock.ts';
 import { inputOf, isOrderingFunction, sortsMergedLists } from './sorts.ts';
 import { stampsOf, withArguments } from './stamps.ts';
+
+const CITED_READINGS = 3;
 
 export const stampOrdersIn = defineQuery((program: Program, unit: FileUnit): readonly ClockDecision[] =>
   sitesAt(unit, orderingsIn(program, unit), (ordering) => {
@@ -78,9 +80,8 @@ export function storeSortedStampsIn(program: Program, unit: FileUnit): readonly 
     if (toleratesSkew(column) || hasWords(OBSERVED_TIME, column) || !isStampedByMachines(program, unit, column)) return [];
     const filtersByMachine = literalFieldsIn(unit).some(({ key, span }) => contains(call.span, span) && hasWords(MACHINE_NAME, key));
     const dependsOnOrder = listConsumers(program, unit, call.result).some((consumer) => ORDER_DEPENDENT_CALL.test(unit.callName(consumer)));
-    const readings = stampsOf(program, unit, column).map(({ reading }) => reading);
     const isShown = hasWords(SHOWS_DATA, scopeName(unit, call.span));
-    return dependsOnOrder && !filtersByMachine && !isShown ? [decide(unit, call.span, column, true, readings)] : [];
+    return dependsOnOrder && !filtersByMachine && !isShown ? [decideOnField(program, unit, call.span, column)] : [];
   });
 }
 
@@ -95,6 +96,24 @@ function decide(
   return decisionAt(unit, span, { decides: 'order', subject, hasUnseenEffect: true }, ...new Set(readings));
 }
 
+/** Every stamp of the field is a reading. Those in the site's function are cited first, and then the nearest. */
+function decideOnField(program: Program, unit: FileUnit, span: Span, field: string): ClockDecision {
+  const readings = readingsOfField(program, unit, field);
+  const scope = owningFunctionAt(unit, span);
+  const distance = ({ location: { path, start } }: Related): number => {
+    if (path !== unit.path) return Number.MAX_SAFE_INTEGER;
+    return scope?.id !== 0 && contains(scope?.span ?? span, [start.offset, start.offset]) ? 0 : Math.abs(start.offset - span[0]);
+  };
+  const nearest = readings.toSorted((a, b) => distance(a) - distance(b)).slice(0, CITED_READINGS);
+  return { ...decide(unit, span, field, true, []), readings, cited: readings.filter((reading) => nearest.includes(reading)) };
+}
+
+const readingsOfField = defineQuery(
+  (program: Program, unit: FileUnit, field: string): readonly Related[] =>
+    [...new Set(stampsOf(program, unit, field).map(({ reading }) => reading))].map(placeOfReading),
+  { variant: (_program, _unit, field) => field },
+);
+
 function scopeName(unit: FileUnit, span: Span): string {
   return owningFunctionAt(unit, span)?.name ?? '';
 }
@@ -105,8 +124,7 @@ function orderOfRecords(program: Program, unit: FileUnit, ordering: Ordering): C
   if (field === undefined) return undefined;
   const electsOldest = hasWords(START_TIME, field) && hasWords(ELECTION, scopeName(unit, span));
   if (toleratesSkew(field) && !electsOldest) return undefined;
-  const readings = stampsOf(program, unit, field).map(({ reading }) => reading);
-  if (readings.length === 0) {
+  if (stampsOf(program, unit, field).length === 0) {
     const isStampedElsewhere = isWriteTime(field) && valuesWrittenTo(unit, field).length === 0 && isDeclaredBesideMachine(unit, field);
     return isStampedElsewhere ? decide(unit, span, field, false, []) : undefined;
   }
@@ -118,7 +136,7 @@ function orderOfRecords(program: Program, unit: FileUnit, ordering: Ordering): C
     }) ||
     hasWords(OF_ONE_MACHINE, ...partsOf(unit, ordering).flatMap((id) => valueNames(unit, id)));
   const seesClocks = seesMachines && !hasWords(OBSERVED_TIME, field) && !selectsOneMachine(unit, ordering);
-  return decide(unit, span, field, seesClocks || isVersion(field), readings);
+  return seesClocks || isVersion(field) ? decideOnField(program, unit, span, field) : decide(unit, span, field, false, []);
 }
 
 /** The field of `a.at < b.at`, also where one side is kept from an earlier record: `event.at > this.latest`. */

@@ -1,7 +1,7 @@
 /** Builds the `ClockDecision` sites that the recognisers return. */
 import type { Answer } from '../../../link/callgraph/index.ts';
 import { locate, type FileUnit, type Span } from '../../../link/ir/index.ts';
-import type { ClockDecision } from '../../../link/program-facts.ts';
+import type { ClockDecision, Related } from '../../../link/program-facts.ts';
 import type { ClockReading } from '../../../models/clock/index.ts';
 
 type Details = Omit<ClockDecision, 'location' | 'clock' | 'readings'>;
@@ -13,8 +13,12 @@ export function decisionAt(unit: FileUnit, span: Span, details: Details, ...read
     location: locate(unit, span),
     clock: known.some(({ clock }) => clock === 'monotonic') ? 'monotonic' : 'wall',
     ...details,
-    readings: known.map((reading) => ({ location: locate(reading.unit, reading.call.span), message: 'the clock is read here' })),
+    readings: known.map(placeOfReading),
   };
+}
+
+export function placeOfReading({ unit, call }: ClockReading): Related {
+  return { location: locate(unit, call.span), message: 'the clock is read here' };
 }
 
 /** A site that is reported at the clock reading itself. */

@@ -1,7 +1,8 @@
 /** Finds watermarks by data flow alone: a clock reading is stored in a column of any name, and that column bounds the next query. */
 import { TIMESTAMP, USER_ACTIVITY } from '../../../link/heuristics/index.ts';
-import type { FileUnit } from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
+import { defineQuery } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { fieldReadAt, isFromClock, readingsIn, type ClockReading } from '../../../models/clock/index.ts';
 import { assignedFieldsIn, literalFieldsIn, type Property } from '../code/fields.ts';
@@ -37,13 +38,19 @@ export function unnamedWatermarksIn(program: Program, unit: FileUnit): readonly 
 function boundsNextRun(program: Program, unit: FileUnit, column: string, reading: ClockReading): boolean {
   const writer = owningFunctionAt(unit, reading.call.span);
   if (writer === undefined || isQueriedColumn(program, unit, column)) return false;
-  return readsOfField(unit, column).some((id) => {
-    const read = fieldReadAt(program, unit, id);
-    // Every table has an `updatedAt`, so a read and a write of that name need not concern the same row.
-    const isReadByWriter = isValueWithin(unit, id, writer.span) && !TIMESTAMP.test(column);
-    return read !== undefined && (isReadByWriter || isSortKeyOfFetch(unit, read)) && boundsRequest(program, unit, id);
-  });
+  // Every table has an `updatedAt`, so a read and a write of that name need not concern the same row.
+  const isReadByWriter = (id: ValueId): boolean => isValueWithin(unit, id, writer.span) && !TIMESTAMP.test(column);
+  return readsOf(program, unit, column).some(({ id, isSortKey }) => (isSortKey || isReadByWriter(id)) && boundsRequest(program, unit, id));
 }
+
+const readsOf = defineQuery(
+  (program: Program, unit: FileUnit, column: string): readonly { readonly id: ValueId; readonly isSortKey: boolean }[] =>
+    readsOfField(unit, column).flatMap((id) => {
+      const read = fieldReadAt(program, unit, id);
+      return read === undefined ? [] : { id, isSortKey: isSortKeyOfFetch(unit, read) };
+    }),
+  { variant: (_program, _unit, column) => column },
+);
 
 function isPersisted(program: Program, unit: FileUnit, write: Property): boolean {
   const isSameWrite = ({ key, value }: Property): boolean => key === write.key && value === write.value;
