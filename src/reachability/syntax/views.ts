@@ -52,7 +52,9 @@ export function isCodeAt(file: Source, offset: number): boolean {
 /** Whether the pattern matches outside comments. The file is tokenised only if its raw text matches. */
 export function matchesOutsideComments(file: Source, pattern: RegExp | string): boolean {
   const matches = (text: string): boolean => (typeof pattern === 'string' ? text.includes(pattern) : pattern.test(text));
-  return matches(file.text) && matches(withoutComments(file));
+  if (!matches(file.text)) return false;
+  // An import usually comes before the first comment.
+  return (typeof pattern === 'string' && matches(file.text.split(/\/[/*]/, 1)[0] ?? '')) || matches(withoutComments(file));
 }
 
 /** How far to look for the code beside an offset, with room for a long comment. */
