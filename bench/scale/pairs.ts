@@ -85,6 +85,47 @@ export async function reply${index}(req, res) {
   return files;
 }
 
+/** One handler has many lookups and inserts, none of which stops another. */
+export function hookSteps(size: number): Files {
+  const step = (index: number): string => `  const owner${index} = await db.account${index}.findFirst({ where: { ref: event.id } });
+  await db.entry${index}.create({ data: { owner: owner${index}?.name, note: event.type } });`;
+  const body = `import Stripe from 'stripe';
+${PRISMA}
+const stripe = new Stripe(process.env.KEY);
+app.post('/webhooks/stripe', async (req, res) => {
+  const event = stripe.webhooks.constructEvent(req.body, req.headers['stripe-signature'], process.env.SECRET);
+${lines(size, step)}
+  res.sendStatus(200);
+});`;
+  return service('billing', body);
+}
+
+/** One file stamps a field in many places, and sorts and compares by it in as many. */
+function stamps(size: number): Files {
+  const group = (index: number): string => `export function record${index}(log, value) {
+  log.push({ value, nodeId: os.hostname(), timestamp: Date.now() });
+}
+export function merge${index}(mine, theirs) {
+  return [...mine, ...theirs].sort((a, b) => a.timestamp - b.timestamp).reduce((state, entry) => ({ ...state, ...entry.value }), {});
+}
+export function pick${index}(a, b) {
+  return a.timestamp > b.timestamp ? a : b;
+}`;
+  return { 'index.js': `import os from 'node:os';\n${lines(size, group)}\n` };
+}
+
+/** The page cites a line of each route, and all are in one file. */
+function citedRoutes(size: number): Files {
+  const route = (index: number): string => `app.post('/orders${index}/:id', async (req, res) => {
+  const order = { id: req.params.id, items: req.body.items, note: req.body.note ?? '' };
+  if (!Array.isArray(order.items) || order.items.length === 0) return res.status(400).json({ error: 'no items' });
+  const reply = await fetch(process.env.STOCK_URL + '/reserve${index}/' + order.id);
+  if (!reply.ok) return res.status(502).json({ error: 'stock failed', status: reply.status });
+  res.json({ ...order, stock: await reply.json() });
+});`;
+  return service('shop', lines(size, route));
+}
+
 /** Only `review` matches calls with routes. */
 export const SYSTEM_SHAPES: readonly Shape[] = [
   { id: 'routes', size: 100, limit: 10, findingsEach: 3, files: chainedRoutes },
@@ -95,4 +136,7 @@ export const PAIR_SHAPES: readonly Shape[] = [
   ...SYSTEM_SHAPES,
   { id: 'hookcases', size: 30, limit: 4, rule: 'no-stale-event-write', findings: 1, files: hookCases },
   { id: 'ties', size: 30, limit: 4, rule: 'no-wall-clock-ordering', files: ties },
+  { id: 'hooksteps', size: 125, factor: 4, limit: 3.5, rule: 'require-idempotency-key', files: hookSteps },
+  { id: 'stamps', size: 30, limit: 4, rule: 'no-wall-clock-ordering', findingsEach: 2, files: stamps },
+  { id: 'cited-routes', size: 40, limit: 6, isPage: true, files: citedRoutes },
 ];

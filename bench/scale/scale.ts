@@ -56,9 +56,11 @@ export async function measureGrowth(
   formats: readonly string[] = ['json'],
 ): Promise<void> {
   for (const shape of shapes) {
-    const suitable = commands.filter((command) => (command === 'review' ? shape.rule === undefined : !REVIEW_ONLY.includes(shape)));
+    const isReviewOnly = REVIEW_ONLY.includes(shape) || shape.isPage === true;
+    const suitable = commands.filter((command) => (command === 'review' ? shape.rule === undefined : !isReviewOnly));
     for (const command of shape === CONFIRM_DRAFTS ? ['answer'] : suitable) {
-      for (const format of command === 'check' ? formats : ['json']) await compareSizes(shape, command, format);
+      for (const format of command === 'check' ? formats : [shape.isPage === true ? 'html' : 'json'])
+        await compareSizes(shape, command, format);
     }
   }
 }
@@ -113,6 +115,7 @@ function writeService(directory: string, files: Record<string, string>): void {
 
 function isComplete(report: string, format: string, size: number): boolean {
   if (format === 'terminal') return new RegExp(size === 0 ? '^no findings in' : `^${size} \\w+ in \\d+ files?$`, 'm').test(report);
+  if (format === 'html') return report.includes(`>${size} places<`);
   const { findings, looked, warnings = looked?.warnings } = JSON.parse(report) as Report;
   return findings.length === size && findings.every(({ rank }) => rank !== undefined) && warnings?.length === 0;
 }

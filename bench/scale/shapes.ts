@@ -24,6 +24,8 @@ export interface Shape {
   limit?: number;
   /** Only `check` runs, with this rule alone. */
   rule?: string;
+  /** Only `review` runs, and writes its HTML page. */
+  isPage?: true;
 }
 
 const IMPORT = "import axios from 'axios';\n";

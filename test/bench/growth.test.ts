@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeFiles } from '../../bench/rewrites/write-files.ts';
 import { callerPaths } from '../../bench/scale/caller-paths.ts';
 import { DATABASE_SHAPES } from '../../bench/scale/database-shapes.ts';
-import { ties } from '../../bench/scale/pairs.ts';
+import { hookSteps, ties } from '../../bench/scale/pairs.ts';
 import { recursiveClients } from '../../bench/scale/repeated-searches.ts';
 import { SHAPES, type Shape } from '../../bench/scale/shapes.ts';
 import { UNUSED_SHAPES } from '../../bench/scale/unused-shapes.ts';
@@ -56,6 +56,15 @@ it('cites ten readers of a tie, and keeps the files of all for --changed', async
   const { findings, judgements } = await analyse({ root: scratch(ties(12)), contexts: ['server'], rules: ['no-wall-clock-ordering'] });
   expect(findings.map(({ related }) => related.length)).toEqual(Array(12).fill(10));
   expect(judgements.find(({ messageId }) => messageId === 'tie')?.usedIn).toHaveLength(12);
+});
+
+it('takes steps in proportion to the lookups and inserts of a webhook', async () => {
+  const stepsOf = async (size: number): Promise<number> => {
+    const analysis = await analyse({ root: scratch(hookSteps(size)), contexts: ['server'], rules: ['require-idempotency-key'] });
+    expect(analysis.findings).toHaveLength(size);
+    return provenanceOf(analysis)?.world.steps.total ?? NaN;
+  };
+  expect((await stepsOf(100)) / (await stepsOf(10))).toBeLessThan(11);
 });
 
 it('gives the pool of caller-paths no finding of its own, since the benchmark expects only one', async () => {
