@@ -19,7 +19,8 @@ import type {
   ReviewerRisk,
   RiskEntry,
 } from '../model/review.ts';
-import { hasMadeUpId, shortId } from '../model/short-id.ts';
+import { hasMadeUpId } from '../../src/base/made-up-id.ts';
+import { shortId } from '../model/short-id.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { findService } from '../scope/scope.ts';
 import { isExpired } from './answer-validity.ts';

@@ -119,7 +119,7 @@ export function headline(site: RiskSite): string {
   // Without a service there is only the code to speak of, as the finding's `what` does.
   if (service === undefined && !site.isUnattributed) return evidence.what ?? evidence.note;
   const phrase = phraseOf(site);
-  if (phrase === undefined) return (evidence.rule === undefined && evidence.what) || evidence.note;
+  if (phrase === undefined) return evidence.rule === undefined ? (evidence.what ?? evidence.note) : evidence.note;
   if (service === undefined) return `Shared code in ${evidence.path} ${phrase}.`;
   const subject = subjectAt(service, evidence.path);
   const own = entries.filter((one) => one.service === service);

@@ -8,13 +8,14 @@ const HEAD = `import express from 'express'; import Redis from 'ioredis'; import
 const redis = new Redis(process.env.REDIS_URL, { commandTimeout: 1000 }); const db = new PrismaClient(); const app = express(); app.listen(3000);\n`;
 const SEND = "await fetch('https://mail.example.com', { method: 'POST', signal: AbortSignal.timeout(1000) });";
 const route = (body, path = '/run') => `app.post('${path}', async (req, res) => {\n${body}\nres.end();\n});\n`;
-const review = (code, files = {}) =>
+const review = (code: string, files = {}) =>
   reviewOf({
     'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'node main.js' }, dependencies: DEPENDENCIES }),
     'main.js': HEAD + code,
     ...files,
   });
-const placesOf = async (code) => (await review(code)).pageQuestions.flatMap(({ places }) => places.map(({ text }) => text)).join('\n');
+const placesOf = async (code: string) =>
+  (await review(code)).pageQuestions.flatMap(({ places }) => places.map(({ text }) => text)).join('\n');
 
 describe('a check before a write', () => {
   const claim = (where, data, test = "if (count === 0) throw new Error('taken');") =>
@@ -113,7 +114,7 @@ it('counts a client without a timeout once, however many entry points wait for i
 
 describe('"Start here"', () => {
   it('has no two entries that read the same', async () => {
-    const pay = (path) => route('await stripe.transfers.create({ amount: req.body.amount });', path);
+    const pay = (path: string) => route('await stripe.transfers.create({ amount: req.body.amount });', path);
     const { pageAgenda } = await review(
       `import Stripe from 'stripe'; const stripe = new Stripe(process.env.KEY);\n${pay('/a')}${pay('/b')}`,
     );

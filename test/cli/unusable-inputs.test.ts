@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import type { Review } from '../../src/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const run = (files, ...argv) =>
+const run = (files: Record<string, string>, ...argv: string[]) =>
   fallacies(scratch({ '.git/': '', 'package.json': '{}', 'main.js': 'export const one = 1;', ...files }), ...argv);
 
 it('does not call code that is nested too deeply a syntax error', async () => {
@@ -18,10 +19,10 @@ it('notes an empty package.json', async () => {
 
 it('warns of a Compose file that a review cannot read', async () => {
   const { stderr } = await run({ 'compose.yml': 'services:\n  api: [\n' }, 'review');
-  expect(stderr).toMatch(/compose\.yml:\d.*syntax error.*was not reviewed/);
+  expect(stderr).toMatch(/compose\.yml:\d.*syntax error.*may lack what it deploys/);
 });
 
 it('says of an oversized Wrangler file only that it was not read', async () => {
   const { stdout } = await run({ 'wrangler.toml': `main = "main.js"\n${'# filler\n'.repeat(700_000)}` }, 'review', '--json');
-  expect(JSON.parse(stdout).blindSpots.filter(({ path }) => path === 'wrangler.toml')).toMatchObject([{ kind: 'broken file' }]);
+  expect((JSON.parse(stdout) as Review).blindSpots.filter(({ path }) => path === 'wrangler.toml')).toMatchObject([{ kind: 'broken file' }]);
 });

@@ -2,6 +2,8 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import type { Review } from '../../checklist/index.ts';
+import type { CheckReport } from '../../src/report/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { placesOf } from '../support/places-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
@@ -12,7 +14,7 @@ const { released, releasedCheck, readJson, copyOfService, review, reviewSinceRel
 const SAVED = path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.15.0/answers.json');
 const OFFLINE = 'functions/src/declare.js:4';
 const REMINDER = 'app/src/routes.js:23';
-const lineAt = ({ at }) => `${at.path}:${at.line}`;
+const lineAt = ({ at }: { at: { path: string; line: number } }) => `${at.path}:${at.line}`;
 
 it("has files that are valid by today's schemas", () => {
   expect([
@@ -24,7 +26,7 @@ it("has files that are valid by today's schemas", () => {
 });
 
 it('keeps the rule, message id, range, fingerprint and ignore comment of each finding that remains', async () => {
-  const outline = ({ findings }) =>
+  const outline = ({ findings }: CheckReport) =>
     findings
       .filter(({ location }) => `${location.path}:${location.start.line}` !== OFFLINE)
       .map(({ rule, messageId, location, fingerprint, suppression }) => ({ rule, messageId, location, fingerprint, suppression }));
@@ -39,8 +41,8 @@ it('has a baseline that passes, also once pruned', async () => {
 });
 
 it('keeps the id and state of each hotspot that remains, and the answer of the one that is gone', async () => {
-  const states = (one) => placesOf(one).map((place) => [lineAt(place), place.id, place.state]);
-  const answers = ({ hotspotAnswers }) => hotspotAnswers.map(({ fingerprint, answer, why }) => ({ fingerprint, answer, why }));
+  const states = (one: Review) => placesOf(one).map((place) => [lineAt(place), place.id, place.state]);
+  const answers = ({ hotspotAnswers }: Review) => hotspotAnswers.map(({ fingerprint, answer, why }) => ({ fingerprint, answer, why }));
   const today = await review(copyOfService());
   expect(states(today)).toEqual(states(released).filter(([line]) => line !== REMINDER));
   expect(answers(today)).toEqual(answers(released));
@@ -81,7 +83,7 @@ it("merges its report with one of today's", async () => {
 
 it('loses no entry when the record is written again', async () => {
   const root = copyOfService();
-  const stored = parse(answersText(root));
+  const stored = parse(answersText(root)) as object;
   expect(await fallacies(root, 'answer', '--service', 'quay', '--meeting', 'approved', '--by', 'team')).toMatchObject({ code: 0 });
   expect(parse(answersText(root))).toMatchObject(stored);
 });
@@ -91,7 +93,8 @@ it('imports all that its page saved', async () => {
   rmSync(path.join(root, 'design-review.yml'));
   const { code, stdout, stderr } = await fallacies(root, 'answer', '--import', SAVED);
   expect(code, stdout + stderr).toBe(0);
-  for (const { dismissed, title, rating, verdict } of readJson('answers.json').entries) {
+  const { entries } = readJson('answers.json') as { entries: Record<string, string | undefined>[] };
+  for (const { dismissed, title, rating, verdict } of entries) {
     expect(answersText(root)).toContain(dismissed ?? title ?? rating ?? verdict);
   }
 });

@@ -1,15 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
+import type { Review } from '../../src/index.ts';
 import { toMarkdown } from '../../src/report/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
-import { reviewOf } from './support.ts';
+import { type Files, reviewOf, without } from './support.ts';
 
 const manifest = (scripts = {}, dependencies = {}) =>
   JSON.stringify({ name: 'studio', private: true, type: 'module', scripts, dependencies: { express: '5', bullmq: '5', ...dependencies } });
-const image = (command) => `FROM node:22\nCOPY . .\nEXPOSE 3000\nCMD ${JSON.stringify(command.split(' '))}\n`;
-const compose = (commands) =>
+const image = (command: string) => `FROM node:22\nCOPY . .\nEXPOSE 3000\nCMD ${JSON.stringify(command.split(' '))}\n`;
+const compose = (commands: Files) =>
   `services:\n${Object.entries(commands)
     .map(([name, command]) => `  ${name}:\n    build: .\n    command: ${command}\n`)
     .join('')}`;
@@ -23,7 +24,7 @@ const serverless = (service = 'atlas', more = '') =>
   `service: ${service}\nprovider: { name: aws }\nfunctions:\n  lookup:\n    handler: src/lookup.handler\n    events: [http: GET /lookup]\n${more}`;
 
 /** The outside hosts that each service calls. */
-async function hostsOf(files) {
+async function hostsOf(files: Files) {
   const { services, serviceDependencies } = await reviewOf(files);
   const hosts = (name) => serviceDependencies.filter(({ service, peer }) => service === name && peer.includes('.example.'));
   return Object.fromEntries(services.map(({ name }) => [name, hosts(name).map(({ peer }) => peer.split('.')[0])]));
@@ -43,7 +44,7 @@ describe('two processes of one folder', () => {
   it('stay two with only their Dockerfiles, or a Procfile', async () => {
     const apart = { studio: ['prices'], worker: ['images'] };
     expect(await hostsOf({ ...FOLDER, 'worker.Dockerfile': image('node src/worker.js') })).toEqual(apart);
-    const { Dockerfile: _unused, ...files } = FOLDER;
+    const files = without(FOLDER, 'Dockerfile');
     expect(await hostsOf({ ...files, Procfile: 'worker: node src/worker.js\nweb: npm run serve\n' })).toEqual(apart);
   });
 
@@ -131,7 +132,7 @@ describe('functions', () => {
 });
 
 describe('a sentence', () => {
-  const timeout = async (files) => (await reviewOf(files)).systemRisks.find(({ id }) => id === 'no-timeout').what;
+  const timeout = async (files: Files) => (await reviewOf(files)).systemRisks.find(({ id }) => id === 'no-timeout').what;
   const routes = { ...FOLDER, 'server.js': API.replace('.listen(3000)', ''), 'compose.yml': compose({ shop: './serve' }) };
 
   it('names the service whose start was traced to the code', async () => {
@@ -140,8 +141,8 @@ describe('a sentence', () => {
   });
 
   it('names the file and the route otherwise', async () => {
-    const { 'server.js': code, 'src/worker.js': _unused, ...files } = routes;
-    expect(await timeout({ ...files, 'src/prices.js': code })).toBe(
+    const files = without(routes, 'server.js', 'src/worker.js');
+    expect(await timeout({ ...files, 'src/prices.js': routes['server.js'] })).toBe(
       'Code in src/prices.js calls prices.example.com with no timeout, in GET /prices.',
     );
   });
@@ -154,7 +155,7 @@ guidelines:
 conclusion:
   meeting for ${name}: { verdict: approved, by: Ann, on: 2026-09-01 }
 `;
-  const ratingOf = ({ guidelines }) => guidelines[2].rating?.rating;
+  const ratingOf = ({ guidelines }: Review) => guidelines[2].rating?.rating;
 
   it('stay with it after a split, and are named for confirmation until the new service has its own', async () => {
     const files = {

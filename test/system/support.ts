@@ -22,6 +22,10 @@ export async function reviewOf(files: Files, ...flags: readonly string[]): Promi
   return review;
 }
 
+export function without(files: Files, ...paths: readonly string[]): Files {
+  return Object.fromEntries(Object.entries(files).filter(([path]) => !paths.includes(path)));
+}
+
 /** Items whose verdict the tables of the same report refute. */
 function contradictions(review: Review): readonly string[] {
   const { serviceDependencies: rows = [], services = [], chains = [], systemRisks = [], locks, entries } = review;

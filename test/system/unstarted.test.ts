@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reviewOf } from './support.ts';
+import { type Files, reviewOf, without } from './support.ts';
 
 const MAIN = `import express from 'express';
 import './log.js';
@@ -20,7 +20,7 @@ const manifest = (scripts = {}) =>
 const FILES = { 'package.json': manifest(), 'src/main.js': MAIN, 'src/log.js': 'console.log(1);', 'src/feed.js': FEED };
 const LARGE = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`src/values/v${index}.js`, `export const v${index} = 1;`]));
 
-async function shown(files) {
+async function shown(files: Files) {
   const { pageAgenda, pageDependencies } = await reviewOf(files);
   return { peers: pageDependencies.map(({ name }) => name).sort(), paths: [...new Set(pageAgenda.map(({ at }) => at.path))].sort() };
 }
@@ -60,8 +60,7 @@ describe('code that nothing starts', () => {
     ['the index of a folder', 'src/index.js', FEED],
     ['a script', 'src/feed.js', `${FEED.replace('export ', '')}\nstartFeed().catch(console.error);`],
   ])('is not %s, which a library or a host may start', async (_name, path, text) => {
-    const { 'src/feed.js': _moved, ...files } = FILES;
-    expect((await shown({ ...files, [path]: text })).peers).toContain('Kafka');
+    expect((await shown({ ...without(FILES, 'src/feed.js'), [path]: text })).peers).toContain('Kafka');
   });
 
   it('includes a function that nothing calls, in a large repository', async () => {

@@ -104,12 +104,13 @@ export class Registry {
 
   finish(): DeployedService[] {
     return this.drafts
-      .map(({ splitFrom: _first, starts: _starts, ...draft }): DeployedService => {
-        const { entries, directory, language } = draft;
-        const files = entries.length > 0 && !draft.untraced ? entries.map(({ path }) => path) : sourcesIn(this.#repository, directory);
+      .map((draft): DeployedService => {
+        const { name, copies, directory, language, entries, untraced, evidence, workloads, functions, image, platform, hosting } = draft;
+        const files = entries.length > 0 && !untraced ? entries.map(({ path }) => path) : sourcesIn(this.#repository, directory);
         const isTyped = language === 'javascript' && files.some((file) => /\.[cm]?tsx?$/.test(file));
-        const aliases = draft.aliases?.filter((alias) => !this.drafts.some(({ name }) => name === alias));
-        return { ...draft, aliases, language: isTyped ? 'typescript' : language };
+        const aliases = draft.aliases?.filter((alias) => !this.drafts.some((other) => other.name === alias));
+        const deployed = { evidence, workloads, functions, image, platform, hosting };
+        return { name, aliases, copies, directory, language: isTyped ? 'typescript' : language, entries, untraced, ...deployed };
       })
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }

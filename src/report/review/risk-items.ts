@@ -2,7 +2,8 @@
  * Renders a reviewer's risk as a list item: a heading such as "**Orders can be lost.** high R3, `lost-orders`",
  * the reason and the fix, then a nested list of its places and its author.
  */
-import { hasMadeUpId, type RankedRisk, type ReviewerRisk } from '../../../checklist/index.ts';
+import type { RankedRisk, ReviewerRisk } from '../../../checklist/index.ts';
+import { hasMadeUpId } from '../../base/made-up-id.ts';
 import { assignmentLine, authorOf } from './assignment.ts';
 import type { ListItem, Markup } from './markup.ts';
 import { asSentence } from './phrases.ts';
