@@ -3,6 +3,7 @@ import type { Value } from '../../extract/file-facts.ts';
 import { isNegation } from '../ir/negation.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
+import { hasRunOut, type Evaluation } from './evaluation-cache.ts';
 
 type Evaluate = (id: number) => Abstract;
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
@@ -18,7 +19,7 @@ export function foldTemplate(ref: Ref, value: Of<'template'>, evaluate: Evaluate
 }
 
 /** Folds a binary operator over constants, once for each alternative: `base * 2` is `1000 | 2000` if `base` is `500 | 1000`. */
-export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate): Abstract {
+export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate, evaluation: Evaluation): Abstract {
   const left = evaluate(value.left);
   const right = evaluate(value.right);
   const results: Abstract[] = [];
@@ -30,6 +31,9 @@ export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate): A
       results.push(folded === undefined ? { is: 'computed', ref } : { is: 'constant', value: folded });
     }
   }
+  // A counter whose cycle was cut shows only its first values.
+  const amounts = results.filter((one) => one.is === 'constant' && typeof one.value !== 'boolean');
+  if (amounts.length > 1 && hasRunOut(evaluation)) return { is: 'computed', ref };
   const [last] = results.slice(-1);
   // If exactly one operand has a default, the result has one too: `(options.seconds ?? 5) * 1000` defaults to 5000.
   if (results.length <= limits.values.foldedResults && last?.is === 'constant' && hasDefault(left) !== hasDefault(right))
