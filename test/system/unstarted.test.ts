@@ -1,4 +1,9 @@
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../src/index.ts';
+import { cached, cachedAndFresh } from '../cache/cached-review.ts';
+import { scratch } from '../support/scratch.ts';
 import { type Files, reviewOf, without } from './support.ts';
 
 const MAIN = `import express from 'express';
@@ -59,8 +64,8 @@ describe('code that nothing starts', () => {
     ['a folder that nothing imports', 'tasks/feed.js', FEED],
     ['the index of a folder', 'src/index.js', FEED],
     ['a script', 'src/feed.js', `${FEED.replace('export ', '')}\nstartFeed().catch(console.error);`],
-  ])('is not %s, which a library or a host may start', async (_name, path, text) => {
-    expect((await shown({ ...without(FILES, 'src/feed.js'), [path]: text })).peers).toContain('Kafka');
+  ])('is not %s, which a library or a host may start', async (_name, file, text) => {
+    expect((await shown({ ...without(FILES, 'src/feed.js'), [file]: text })).peers).toContain('Kafka');
   });
 
   it('includes a function that nothing calls, in a large repository', async () => {
@@ -73,4 +78,17 @@ describe('code that nothing starts', () => {
       expect.arrayContaining(['Kafka', 'Stripe']),
     );
   });
+});
+
+it('is searched again when a review is taken from the cache after an edit to a tool', async () => {
+  const [root, cache] = [scratch({ '.git/': '', ...FILES, 'scripts/tool.js': '// Soon.' }), scratch()];
+  const after = async (text: string) => {
+    writeFileSync(path.join(root, 'scripts/tool.js'), text);
+    const { isCached } = await cached(root, cache, 'answer', '--list');
+    const { pageDependencies } = JSON.parse((await cachedAndFresh(root, cache, 'review', '--json')).stdout) as Review;
+    return { isCached, hasFeed: pageDependencies.some(({ name }) => name === 'Kafka') };
+  };
+  await cached(root, cache, 'review');
+  expect(await after('// Later.')).toEqual({ isCached: true, hasFeed: false });
+  expect(await after("fork('src/feed.js');")).toEqual({ isCached: false, hasFeed: true });
 });

@@ -1,7 +1,7 @@
 /** Keeps stored evidence through edits to files that the analysis only scanned, such as tests and browser code. */
 import { rescan } from '../../engine/analyse.ts';
 import type { AnalysisOptions } from '../../engine/result.ts';
-import type { ScanRecord } from '../../engine/scan-record.ts';
+import type { DisuseRecord, ScanRecord } from '../../engine/scan-record.ts';
 import type { StageCache } from '../../engine/stages.ts';
 import type { ReviewEvidence } from '../../api/review-evidence.ts';
 import { withoutStages } from '../check/cached-engine.ts';
@@ -19,6 +19,7 @@ export function watchScan(cache: ReviewCache): WatchedScan {
   const { host, storedFacts } = cache;
   const reads = new Map<string, number>();
   let record: ScanRecord | undefined;
+  let disuse: DisuseRecord | undefined;
   const readSource: typeof host.readSource = (path) => {
     reads.set(path, (reads.get(path) ?? 0) + 1);
     return host.readSource(path);
@@ -26,14 +27,17 @@ export function watchScan(cache: ReviewCache): WatchedScan {
   const onScan: StageCache['onScan'] = (latest) => {
     record = latest;
   };
+  const onDisuse: StageCache['onDisuse'] = (latest) => {
+    disuse = latest;
+  };
   return {
     stages: {
       ...withoutStages({ ...host, readSource }, undefined),
       storedFacts,
-      ...(cache.layoutEntry && { layoutEntry: cache.layoutEntry.bind(cache), onScan }),
+      ...(cache.layoutEntry && { layoutEntry: cache.layoutEntry.bind(cache), onScan, onDisuse }),
     },
     // The survey reads each file once. A second reader, such as an import from server code, may depend on the whole text.
-    scan: () => record && { ...record, unlinked: record.unlinked.filter((path) => reads.get(path) === 1) },
+    scan: () => record && { ...record, disuse, unlinked: record.unlinked.filter((path) => reads.get(path) === 1) },
   };
 }
 
