@@ -158,10 +158,13 @@ describe('the preconditions of an edit', () => {
   });
 
   it.each([
-    ['has not passed', "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');"],
+    [
+      'have not shown this edit to be safe',
+      "import { Cluster } from 'ioredis';\nexport const f = () => new Cluster([{ host: 'a' }]).get('a');",
+    ],
     ['could not be followed', "import Redis from 'ioredis';\nexport const redis = new Redis();"],
     ['requests could not be followed', `${AXIOS}export const api = axios.create();`],
-  ])('mark only the edit when it %s', async (words, source) => {
+  ])('mark only the edit, with the words: %s', async (words, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }), '--rule', 'require-timeout');
     expect(findings[0]?.unsafeSuggestion?.reason).toContain(words);
     expect(findings[0]?.message).not.toContain(words);
@@ -169,8 +172,8 @@ describe('the preconditions of an edit', () => {
 
   it("keep pg's edit, which cuts a burst, from plain fix, and explain says so", async () => {
     const root = service({ 'a.ts': `${POOL}export const f = () => pool.query('SELECT 1');` });
-    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*has not passed/);
-    expect((await fallacies(root, 'explain', 'a.ts:2')).stdout).toMatch(/The edit needs --unsafe: .*has not passed/);
+    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*have not shown this edit to be safe/);
+    expect((await fallacies(root, 'explain', 'a.ts:2')).stdout).toMatch(/The edit needs --unsafe: .*have not shown this edit to be safe/);
   });
 
   it('reach ESLint messages and suggestions', () => {

@@ -316,7 +316,7 @@ describe('input that cannot be used as it stands', () => {
     expect(analysis.warnings.map(({ path: file, line }) => `${file}:${String(line)}`)).toEqual([
       'binary.ts:undefined',
       'broken.ts:2',
-      'deep.ts:1',
+      'deep.ts:undefined',
       'latin.ts:1',
     ]);
   });
