@@ -2,7 +2,7 @@ import type { Shape } from './shapes.ts';
 
 const REQUEST = "await axios.get('https://a.test/');";
 
-/** `size` modules, each with one used function and with `unused`, whose call must not be reported. */
+/** `size` modules, each with one used function and with `unused`, whose call is a finding too. */
 function modules(size: number, unused: string): Record<string, string> {
   const indexes = Array.from({ length: size }, (_, index) => index);
   const job = (index: number): string => `import axios from 'axios';\nexport async function f${index}() { ${REQUEST} }\n${unused}\n`;
@@ -27,7 +27,12 @@ function unreached(size: number): Record<string, string> {
 export const UNUSED_SHAPES: readonly Shape[] = [
   { id: 'unreached', size: 300, findings: 0, files: unreached },
   // Unused exports that all have one name.
-  { id: 'unused-exports', size: 500, files: (size) => modules(size, RUN) },
-  { id: 'unused-callers', size: 500, files: (size) => modules(size, `${RUN}\nexport const again = () => run();`) },
-  { id: 'unused-members', size: 500, files: (size) => modules(size, `export class Job { async perform() { ${REQUEST} } }`) },
+  { id: 'unused-exports', size: 500, findingsEach: 2, files: (size) => modules(size, RUN) },
+  { id: 'unused-callers', size: 500, findingsEach: 2, files: (size) => modules(size, `${RUN}\nexport const again = () => run();`) },
+  {
+    id: 'unused-members',
+    size: 500,
+    findingsEach: 2,
+    files: (size) => modules(size, `export class Job { async perform() { ${REQUEST} } }`),
+  },
 ];
