@@ -7,20 +7,9 @@ import { rootOf } from '../ir/operands.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { exportedWordIn } from '../ir/word.ts';
 import { defineQuery } from '../query/query.ts';
-import {
-  absent,
-  choose,
-  possibleValuesOf,
-  unknown,
-  unknownResult,
-  type Abstract,
-  type CallRef,
-  type FunctionValue,
-  type Argument,
-  type Frame,
-} from './abstract.ts';
+import { absent, choose, possibleValuesOf, unknown, unknownResult, type Abstract, type CallRef, type FunctionValue } from './abstract.ts';
 import { argument } from './arguments.ts';
-import { unselectedReturns } from './branch-reachability.ts';
+import { ruledOutReturns, unselectedReturns } from './branch-reachability.ts';
 import { builtinResult } from './builtins.ts';
 import { callees, type Callee } from './callee.ts';
 import { chainedEmitter } from './chained-listeners.ts';
@@ -143,20 +132,11 @@ export function returnedBy(program: Program, fn: FunctionValue, from: CallRef | 
   const skipped =
     from === undefined || frame === undefined
       ? []
-      : [...skippedGuardReturns(program, fn.unit, facts, frame), ...unselectedReturns(program, frame, facts, returns)];
+      : [...ruledOutReturns(program, frame, facts, returns), ...unselectedReturns(program, frame, facts, returns)];
   const values = returns
     .filter((event) => !skipped.includes(event))
     .map((event) => (event.value === undefined ? absent : withParameterWrites(program, { unit: fn.unit, id: event.value, frame }, facts)));
   return values.length === 0 ? absent : choose(values);
-}
-
-/** `if (!ms) return …` at the start of a function, if this call's constant arguments make the test false. */
-function skippedGuardReturns(program: Program, unit: FileUnit, facts: FunctionFacts, frame: Frame): readonly ReturnEvent[] {
-  const guard = facts.body.find((node) => node.kind === 'branch' && node.then.some(({ kind }) => kind === 'return'));
-  const isConstant = ({ ref }: Argument): boolean => program.evaluate(ref).is === 'constant';
-  if (guard?.kind !== 'branch' || frame.arguments.length === 0 || !frame.arguments.every(isConstant)) return [];
-  const test = program.evaluate({ unit, id: guard.test, frame });
-  return test.is === 'constant' && test.value === false ? exitsOf(guard.then, ['return']) : [];
 }
 
 /** The return events of a function, excluding those of nested functions. */

@@ -19,11 +19,11 @@ function isOne(value) { if (value === 1) return 'one'; return 'other'; }
 const QUESTIONS: readonly (readonly [string, readonly string[]])[] = [
   [`facade('a').table('orders')`, ['a']],
   [`facade('b').table('orders')`, ['b']],
-  [`facade('a').table('plans')`, ['everyone', 'a']],
+  [`facade('a').table('plans')`, ['everyone']],
   [`facade('a').owns('a')`, ['own']],
   [`facade('b').owns('a')`, ['foreign']],
   [`through('orders')`, ['c']],
-  [`isOne(1)`, ['one', 'other']],
+  [`isOne(1)`, ['one']],
   [`isOne('1')`, ['other']],
 ];
 
