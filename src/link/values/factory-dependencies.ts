@@ -28,8 +28,8 @@ export function withDependencies(program: Program, ref: CallRef, callee: Abstrac
   const { dependencies } = program.states.of(callee.unit);
   const key = parameterPathKey(callee);
   const passed =
-    cachedResult(evaluation, dependencies, key, 1) ??
-    computeAndCache(evaluation, dependencies, { key, cost: 1, at: undefined }, () => agreedValue(program, callee, resolve));
+    cachedResult(evaluation, dependencies, key, 'jump') ??
+    computeAndCache(evaluation, dependencies, { key, step: 'jump', at: undefined }, () => agreedValue(program, callee, resolve));
   return passed.is === 'choice' || isCallable(passed) ? passed : callee;
 }
 

@@ -3,7 +3,6 @@ import type { Value } from '../../extract/file-facts.ts';
 import { isNegation } from '../ir/negation.ts';
 import { limits } from '../query/limits.ts';
 import { absent, choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
-import { hasRunOut, type Evaluation } from './evaluation-cache.ts';
 
 type Evaluate = (id: number) => Abstract;
 type Of<K extends Value['kind']> = Extract<Value, { kind: K }>;
@@ -19,7 +18,7 @@ export function foldTemplate(ref: Ref, value: Of<'template'>, evaluate: Evaluate
 }
 
 /** Folds a binary operator over constants, once for each alternative: `base * 2` is `1000 | 2000` if `base` is `500 | 1000`. */
-export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate, evaluation: Evaluation): Abstract {
+export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate): Abstract {
   const left = evaluate(value.left);
   const right = evaluate(value.right);
   const results: Abstract[] = [];
@@ -31,9 +30,6 @@ export function foldBinary(ref: Ref, value: Of<'binary'>, evaluate: Evaluate, ev
       results.push(folded === undefined ? { is: 'computed', ref } : { is: 'constant', value: folded });
     }
   }
-  // A counter whose cycle was cut shows only its first values.
-  const amounts = results.filter((one) => one.is === 'constant' && typeof one.value !== 'boolean');
-  if (amounts.length > 1 && hasRunOut(evaluation)) return { is: 'computed', ref };
   const [last] = results.slice(-1);
   // If exactly one operand has a default, the result has one too: `(options.seconds ?? 5) * 1000` defaults to 5000.
   if (results.length <= limits.values.foldedResults && last?.is === 'constant' && hasDefault(left) !== hasDefault(right))
@@ -131,20 +127,20 @@ function isAlwaysAvailableGlobal({ unit }: Ref, id: number): boolean {
   return value?.kind === 'global' && (value.name === 'AbortController' || value.name === 'AbortSignal');
 }
 
-export function foldChoice(value: Of<'choice'>, evaluate: Evaluate): Abstract {
+export function foldChoice(value: Of<'choice'>, evaluate: Evaluate, evaluateTest: Evaluate): Abstract {
   const [first, second] = value.options;
-  if (value.operator === '?:') return conditional(value, evaluate);
-  const left = evaluate(first);
+  if (value.operator === '?:') return conditional(value, evaluate, evaluateTest);
   if (value.operator === '&&') {
+    const left = evaluateTest(first);
     const truth = truthOf(left);
     if (truth === true) return evaluate(second);
     return truth === false ? left : choose([absent, evaluate(second)], truthAssumingDefaults(left) === true);
   }
-  return fallback(value.operator, left, () => evaluate(second));
+  return fallback(value.operator, evaluate(first), () => evaluate(second));
 }
 
-function conditional(value: Of<'choice'>, evaluate: Evaluate): Abstract {
-  const test = value.test === undefined ? undefined : evaluate(value.test);
+function conditional(value: Of<'choice'>, evaluate: Evaluate, evaluateTest: Evaluate): Abstract {
+  const test = value.test === undefined ? undefined : evaluateTest(value.test);
   const truth = test && truthOf(test);
   if (truth !== undefined) return evaluate(value.options[truth ? 0 : 1]);
   const [first, second] = value.options.map(evaluate);

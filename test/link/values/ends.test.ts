@@ -35,7 +35,7 @@ const sizeOf = (files: Files): number => unitsOf(programOf(files)).reduce((sum, 
 
 describe('evaluation steps stay proportional to program size', () => {
   test.each<[string, (size: number) => string, number]>([
-    ['loop variables that depend on each other', (size) => dependentVariables(size, 4), 40],
+    ['loop variables that depend on each other', (size) => dependentVariables(size, 4), 160],
     ['variables that change places', rotatingVariables, 100],
     ['fields that depend on each other', dependentFields, 30],
     ['a chain of calls', callChain, 500],

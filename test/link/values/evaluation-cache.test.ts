@@ -1,30 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { limits } from '../../../src/link/query/limits.ts';
-import { possibleValuesOf, recursive } from '../../../src/link/values/abstract.ts';
-import { INTERMEDIATE_RESULTS } from '../../../src/link/values/evaluation-cache.ts';
-import { dependentFields } from '../../support/generated.ts';
+import { possibleValuesOf } from '../../../src/link/values/abstract.ts';
+import { traced } from '../../../src/link/query/truncation.ts';
+import { rotatingVariables } from '../../support/generated.ts';
 import { programOf } from '../../support/program.ts';
-
-it('discards the intermediate results of cycles, and keeps those that were asked for', () => {
-  const functions = Array.from({ length: 40 }, (_, index) => `function f${index}() { ${dependentFields(10)} }`);
-  const program = programOf({ 'a.js': functions.join('\n') });
-  const unit = program.unit('a.js');
-  if (unit === undefined) throw new Error('no unit');
-  const ids = [...unit.facts.values.keys()];
-  const results = ids.map((id) => program.evaluate({ unit, id }));
-
-  const { steps } = program.evaluation;
-  const kept = [...program.states.of(unit).answers.values()].reduce(
-    (sum, entry) => sum + (entry.is === undefined ? (entry.truncated?.size ?? 0) : 0),
-    0,
-  );
-  expect(steps).toBeGreaterThan(2 * INTERMEDIATE_RESULTS);
-  expect(kept).toBeGreaterThan(0);
-  expect(kept).toBeLessThanOrEqual(INTERMEDIATE_RESULTS + ids.length);
-  expect(ids.every((id) => program.evaluate({ unit, id }) === results[id])).toBe(true);
-  expect(program.evaluation.steps).toBe(steps);
-});
 
 /** Returns a function that evaluates the argument of one `ask(…)`. */
 function questionsIn(text: string) {
@@ -34,9 +14,9 @@ function questionsIn(text: string) {
   return { program, ask: (index: number) => program.evaluate({ unit, id: asked[index].arguments[0].value }) };
 }
 
-/** Ways to define `v` from `before`, each of which costs a lap, a jump, or runs out of laps. */
+/** Ways to define `v` from `before`, through a later write, a member or a cycle. */
 const LINKS = {
-  lap: (v: string, before: string) => `const ${v} = {}; ${v}.x = ${before}.x;`,
+  later: (v: string, before: string) => `const ${v} = {}; ${v}.x = ${before}.x;`,
   jump: (v: string, before: string) => `const ${v} = { x: ${before}.x };`,
   cycle: (v: string, before: string) => `const ${v} = { x: ${before}.x }; if (more()) ${v}.x = ${v}.x || 2;`,
 };
@@ -44,10 +24,18 @@ const LINKS = {
 const chain = (links: readonly (keyof typeof LINKS)[]): string =>
   `const v0 = { x: 1 };\n${links.map((link, at) => `${LINKS[link](`v${at + 1}`, `v${at}`)} ask(v${at + 1}.x);`).join('\n')}`;
 
-it('follows as many later writes as it has laps', () => {
-  const { laps } = limits.values;
-  const { ask } = questionsIn(chain(Array(laps + 1).fill('lap')));
-  expect([ask(laps - 1), ask(laps)]).toEqual([{ is: 'constant', value: 1 }, recursive]);
+it('gives an unknown value at the guard of the stack, and the limit to every reader', () => {
+  const { ask } = questionsIn(chain(Array(limits.values.stack).fill('later')));
+  const last = limits.values.stack - 1;
+  const stopped = { value: { is: 'unknown' }, trace: ['values.stack'] };
+  expect([last, last, last - 1].map((index) => traced(() => ask(index)))).toMatchObject([stopped, stopped, stopped]);
+  expect(traced(() => ask(50))).toEqual({ is: 'constant', value: 1 });
+});
+
+it('follows a small cycle, and records the limit for a large one', () => {
+  const valueIn = (size: number) => traced(() => questionsIn(rotatingVariables(size).replace('probe', 'ask')).ask(0));
+  expect(valueIn(10).options).toHaveLength(10);
+  expect(valueIn(limits.values.cycleJumps + 10)).toMatchObject({ value: { is: 'unknown' }, trace: ['values.cycleJumps'] });
 });
 
 it.each([
@@ -64,10 +52,10 @@ it.each([
   expect(stepsAfter(start)).toBe(stepsAfter('const v0 = { x: given };'));
 });
 
-it('gives the same result in any order of questions, on both sides of both budgets', () => {
-  const link = fc.oneof({ weight: 8, arbitrary: fc.constant('jump' as const) }, fc.constantFrom('lap' as const, 'cycle' as const));
-  const links = fc.array(link, { minLength: 80, maxLength: 80 });
-  const order = fc.shuffledSubarray([...Array(80).keys()], { minLength: 20 });
+it('gives the same result in any order of questions, on both sides of the guard', () => {
+  const link = fc.oneof({ weight: 8, arbitrary: fc.constant('jump' as const) }, fc.constantFrom('later' as const, 'cycle' as const));
+  const links = fc.array(link, { minLength: 200, maxLength: 200 });
+  const order = fc.shuffledSubarray([...Array(200).keys()], { minLength: 10, maxLength: 10 });
   const told = (ask: ReturnType<typeof questionsIn>['ask'], index: number) =>
     possibleValuesOf(ask(index)).map((one) => (one.is === 'constant' ? one.value : one.is));
   fc.assert(
