@@ -16,6 +16,7 @@ export class Effort {
   #nextCheckpoint = STEPS_PER_CHECKPOINT;
   #spent = 0;
   #left = Infinity;
+  #cancellation: unknown;
 
   constructor(budget: number = limits.query.steps, checkpoint?: () => void) {
     this.#checkpoint = checkpoint;
@@ -31,9 +32,23 @@ export class Effort {
     this.#spent += steps;
     if (this.#spent >= this.#nextCheckpoint) {
       this.#nextCheckpoint = this.#spent + STEPS_PER_CHECKPOINT;
-      this.#checkpoint?.();
+      this.#passCheckpoint();
     }
     if ((this.#left -= steps) < 0) throw new Exhausted();
+  }
+
+  #passCheckpoint(): void {
+    try {
+      this.#checkpoint?.();
+    } catch (error) {
+      this.#cancellation = error;
+      throw error;
+    }
+  }
+
+  /** Whether `step` threw this to end the work. */
+  isStop(error: unknown): boolean {
+    return error instanceof Exhausted || error === this.#cancellation;
   }
 
   /** The result of the work, or undefined if it exceeds the budget. */

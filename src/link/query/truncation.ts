@@ -11,9 +11,14 @@ type Limits = typeof limits;
 /** The path of a limit in `limits`, such as `clocks.originDepth`. */
 export type LimitName = { [Topic in keyof Limits]: `${Topic}.${keyof Limits[Topic] & string}` }[keyof Limits];
 
+/** Stands for an exception of the analyser where a trace names a limit. It sorts before every limit. */
+export const FAULT = 'a fault';
+
+type Cause = LimitName | typeof FAULT;
+
 /** A limit that was reached while one place was examined. */
 export interface PlacedLimit {
-  readonly limit: LimitName;
+  readonly limit: Cause;
   readonly path: string;
   readonly span: Span;
   /** The place gave no site. */
@@ -21,7 +26,7 @@ export interface PlacedLimit {
 }
 
 /** The limits that a computation reached. A bare name is not yet attributed to a place. Undefined: none. */
-export type Trace = readonly (LimitName | PlacedLimit)[] | undefined;
+export type Trace = readonly (Cause | PlacedLimit)[] | undefined;
 
 const values = Object.fromEntries(
   Object.entries(limits).flatMap(([topic, bounds]) => {
@@ -119,7 +124,7 @@ interface File {
   readonly path: string;
 }
 
-const limitOfResult = new WeakMap<object, LimitName>();
+const limitOfResult = new WeakMap<object, Cause>();
 
 /**
  * Returns the result of `examine`, and attributes any analysis limit that it reaches to this candidate instead of the whole file. The
@@ -148,7 +153,7 @@ export function withLimitsAttributedTo<V extends object | undefined>({ path }: F
 /** Records the limit that marks a result of `withLimitsAttributedTo`, for a site that is built from it at another place. */
 export function inheritLimit<V extends object>(result: V): V {
   const limit = limitOfResult.get(result);
-  if (limit !== undefined) noteLimit(limit);
+  if (limit !== undefined) replay([limit]);
   return result;
 }
 
