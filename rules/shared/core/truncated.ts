@@ -5,7 +5,7 @@ import { unknown } from './verdicts.ts';
 
 /**
  * Runs a rule. A pass that rests on a truncated search becomes unknown, and so does a place where a site may be missing.
- * Findings stay, since they rest on what was seen.
+ * Findings stay, since they rest on what was seen, unless a fault of the analyser hid a part of their own code.
  */
 export function judgeWithinLimits<MessageId extends string>(
   sites: FileSites,
@@ -25,9 +25,11 @@ export function judgeWithinLimits<MessageId extends string>(
   const truncations = [...read].flatMap(truncationsOf);
   if (truncations.length === 0) return verdicts;
 
+  const faults = truncations.filter(({ isFault, scope }) => isFault === true && scope !== 'file');
   const result = verdicts.map((one) => {
     const isPass = one.verdict === 'holds' || one.verdict === 'not-applicable';
-    const cause = isPass ? truncations.find((truncation) => affects(truncation, one.location)) : undefined;
+    const doubts = isPass ? truncations : one.verdict === 'breaks' ? faults : [];
+    const cause = doubts.find((truncation) => affects(truncation, one.location));
     return cause === undefined ? one : unknown(one.location, { reason: reasonOf(cause) });
   });
   for (const truncation of truncations) {
@@ -49,12 +51,13 @@ function isSamePlace(a: Location, b: Location): boolean {
 }
 
 const AT_LIMIT = 'a search stopped at its limit';
+const AT_FAULT = 'a search stopped at a fault in fallacies';
 
-/** Whether a verdict is unknown only because of a limit. */
+/** Whether a verdict is unknown only because of a limit or a fault. */
 export function isUnknownAtLimit({ reason }: { readonly reason?: string }): boolean {
-  return reason?.startsWith(AT_LIMIT) === true;
+  return [AT_LIMIT, AT_FAULT].some((start) => reason?.startsWith(start));
 }
 
-function reasonOf({ limit }: Truncation): string {
-  return `${AT_LIMIT} (${limit})`;
+function reasonOf({ limit, isFault }: Truncation): string {
+  return isFault ? AT_FAULT : `${AT_LIMIT} (${limit})`;
 }

@@ -3,7 +3,7 @@ import type { Operation } from '../../catalog/schema.ts';
 import type { CallEvent } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';
-import { calleeOf, callees, type Callee } from '../values/callee.ts';
+import { calleeOf, callees, isLostToFault, type Callee } from '../values/callee.ts';
 import type { Program } from '../values/program.ts';
 
 export type OperationCallee<K extends Operation['is']> = Extract<Callee, { is: 'operation' }> & {
@@ -16,25 +16,26 @@ export interface FoundCall<K extends Operation['is']> {
   readonly callee: OperationCallee<K>;
 }
 
-/** The calls that may resolve to a library operation, a project function or a parameter. Most calls do none of these. */
+/** The calls that may resolve to a library operation, a project function or a parameter, or that a fault left unresolved. */
 export function callsTo(program: Program, unit: FileUnit, is: keyof CallsByCallee): readonly CallEvent[] {
   return resolvedCalls(program, unit)[is];
 }
 
-type CallsByCallee = Readonly<Record<'operation' | 'function' | 'parameter', readonly CallEvent[]>>;
+type CallsByCallee = Readonly<Record<'operation' | 'function' | 'parameter' | 'lost', readonly CallEvent[]>>;
 
 const resolvedCalls = defineQuery(
   (program: Program, unit: FileUnit): CallsByCallee => {
-    const found = { operation: [] as CallEvent[], function: [] as CallEvent[], parameter: [] as CallEvent[] };
+    const found = { operation: [] as CallEvent[], function: [] as CallEvent[], parameter: [] as CallEvent[], lost: [] as CallEvent[] };
     for (const call of unit.facts.calls) {
       const called = callees(program, { unit, call });
       if (called.some(({ is }) => is === 'operation')) found.operation.push(call);
       if (called.some(({ is }) => is === 'function')) found.function.push(call);
       if (called.some(({ is }) => is === 'parameter')) found.parameter.push(call);
+      if (isLostToFault(called)) found.lost.push(call);
     }
     return found;
   },
-  { initial: { operation: [], function: [], parameter: [] } },
+  { initial: { operation: [], function: [], parameter: [], lost: [] } },
 );
 
 /** The calls that resolve to one operation of this kind, each once, even if its client is one of several. */

@@ -33,6 +33,8 @@ export type { Note } from '../../catalog/schema.ts';
 /** A search that stopped at a limit while a list of sites was computed. */
 export interface Truncation {
   readonly limit: string;
+  /** The search stopped at an exception of the analyser, and at no limit. */
+  readonly isFault?: true;
   /** `site`: the site at `location` may be incomplete. `candidate`: a site may be missing there. `file`: either, anywhere in the file. */
   readonly scope: 'site' | 'candidate' | 'file';
   readonly location: Location;
