@@ -2,20 +2,20 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { analyse } from '../../src/api/index.ts';
 import { InputError } from '../../src/base/input-error.ts';
+import { FileUnit } from '../../src/link/ir/unit.ts';
 import { containFault } from '../../src/link/query/contain.ts';
 import { Effort } from '../../src/link/query/effort.ts';
 import { Deferred, type Entry } from '../../src/link/query/solver.ts';
-import * as properties from '../../src/link/values/property.ts';
 import type { Program } from '../../src/link/values/program.ts';
 import { checkJson } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const { property } = properties;
-
-function breakMember(fail: (program: Program) => unknown = () => new RangeError('injected')): void {
-  vi.spyOn(properties, 'property').mockImplementation((program, value, name, ...rest) => {
-    if (name === 'broken') throw fail(program);
-    return property(program, value, name, ...rest);
+function breakMember(fail = (): Error => new RangeError('injected')): void {
+  vi.spyOn(FileUnit.prototype, 'value').mockImplementation(function (this: FileUnit, id) {
+    const value = id === undefined ? undefined : this.facts.values[id];
+    const isBroken = value?.kind === 'member' && value.property === 'broken';
+    if (isBroken && new Error().stack?.includes('values/evaluate.ts') === true) throw fail();
+    return value;
   });
 }
 
@@ -46,12 +46,13 @@ describe('a fault in one expression', () => {
   });
 
   it.each([
-    ['pass', 'holds', '{ signal: AbortSignal.timeout(500) }'],
+    ['pass', 'holds', '{ timeout: 500 }'],
     ['finding', 'breaks', '{}'],
   ])('makes a %s unknown that needs its value', async (_, verdict, options) => {
     const root = repository({
       'options.ts': `export const all = { broken: ${options} };\n`,
-      'a.ts': "import { all } from './options';\nexport const a = () => fetch('https://a.acme.dev', all.broken);\n",
+      'a.ts':
+        "import axios from 'axios'; import { all } from './options';\nexport const a = () => axios.get('https://a.acme.dev', all.broken);\n",
     });
     expect(await verdicts(root)).toEqual([`a.ts:2 ${verdict}`]);
     breakMember();
