@@ -24,7 +24,8 @@ export interface FileWarning {
 
 export type SourceText =
   | { readonly text: string; readonly warning?: FileWarning }
-  | { readonly text?: undefined; readonly warning: FileWarning };
+  /** `isNoCode`: it was read, and is binary or XML. */
+  | { readonly text?: undefined; readonly warning: FileWarning; readonly isNoCode?: true };
 
 /**
  * The files of one repository, read from disk. Paths are relative to the root, with forward slashes. What git ignores,
@@ -169,7 +170,7 @@ export function createFileHost(
 }
 
 function sourceText(file: string, decoded: Decoded): SourceText {
-  if ('refused' in decoded) return { warning: { path: file, message: `left out: ${decoded.refused}` } };
+  if ('refused' in decoded) return { warning: { path: file, message: `left out: ${decoded.refused}` }, isNoCode: true };
   if (decoded.invalidAt === undefined) return { text: decoded.text };
   return { text: decoded.text, warning: { path: file, line: decoded.invalidAt, message: 'invalid UTF-8: the bytes are read as U+FFFD' } };
 }

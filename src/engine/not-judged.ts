@@ -1,8 +1,10 @@
 import { extname } from 'node:path/posix';
-import type { NotJudged } from './result.ts';
+import type { InputWarning, NotJudged } from './result.ts';
 import type { FoundFiles } from './find-files.ts';
+import { isTooDeepWarning } from './input-warnings.ts';
 import { compare } from './order.ts';
 import type { Survey } from './survey.ts';
+import type { World } from './world.ts';
 
 /** Counts the selected files that no rule ran on, by reason. */
 export function countNotJudged({ files, skipped, isSelected }: FoundFiles, survey: Survey, judged: ReadonlySet<string>): NotJudged {
@@ -14,6 +16,17 @@ export function countNotJudged({ files, skipped, isSelected }: FoundFiles, surve
   const counts: Partial<Record<keyof NotJudged, number>> = {};
   for (const reason of reasons.sort(compare)) counts[reason] = (counts[reason] ?? 0) + 1;
   return counts;
+}
+
+/** The files that could not be read, or whose analysis did not finish. `warnings` are those of the judged files. */
+export function notCheckedInFull(
+  { isSelected }: FoundFiles,
+  survey: Survey,
+  world: World,
+  warnings: readonly InputWarning[],
+): readonly string[] {
+  const tooDeep = warnings.filter(isTooDeepWarning).map(({ path }) => path);
+  return [...new Set([...survey.unread.filter(isSelected), ...tooDeep, ...world.incompleteFiles])].sort(compare);
 }
 
 export function unsupportedTypesIn({ skipped }: FoundFiles): readonly string[] {

@@ -50,6 +50,8 @@ export interface Analysis {
   /** Sorted by path. */
   readonly files: readonly AnalysedFile[];
   readonly notJudged?: NotJudged;
+  /** The paths of the files that had an internal fault, or were too large, too deep or not open to read. Sorted. */
+  readonly notCheckedInFull?: readonly string[];
   /** The extensions of the `unsupported` files, such as `.svelte`. */
   readonly unsupportedTypes?: readonly string[];
   /** What was missed, in words, if most routes have no known handler or very few entry points were found. */

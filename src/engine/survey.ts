@@ -49,6 +49,8 @@ export interface Survey {
   readonly components: readonly ScannedText[];
   /** Warnings for files that could not be read or decoded, and for manifests that contexts depend on. */
   readonly warnings: readonly InputWarning[];
+  /** The files that were too large or could not be opened, and whose paths suggest a context that is judged. */
+  readonly unread: readonly string[];
   readonly project: Project;
   /** The files before reclassification by imports. */
   readonly classified: ReadonlyMap<string, Classified>;
@@ -89,10 +91,14 @@ export function surveyFiles(
   const project = reusable?.project ?? openProject(repository, binder, found);
   const classified = new Map<string, Classified>();
   const warnings: InputWarning[] = [];
+  const unread: string[] = [];
   for (const [done, path] of found.files.entries()) {
     onActivity?.({ step: 'classifying files', done, total: found.files.length });
-    const { text, warning } = host.readSource(path);
+    const answer = host.readSource(path);
+    const { text, warning } = answer;
     if (warning !== undefined) warnings.push(readWarning(warning));
+    const mayBeUnreadCode = answer.text === undefined && answer.isNoCode !== true;
+    if (mayBeUnreadCode && wanted.has(classify(path, '', readText('')).context)) unread.push(path);
     if (text === undefined) continue;
     const before = previous?.classified.get(path);
     const source = scan(path, text, before?.source, stored);
@@ -110,7 +116,7 @@ export function surveyFiles(
   const files = read.map((file) => surveyed(file, moves.get(file.path), wanted));
   const browserFiles = files.filter(({ context }) => context === 'browser').map(({ path }) => path);
   warnings.push(...serverManifestWarnings(repository, browserFiles));
-  return { files, components, warnings, project, classified, moves };
+  return { files, components, warnings, unread, project, classified, moves };
 }
 
 function openProject({ host, classify }: Repository, binder: ModuleBinder, { files, components }: FoundFiles): Project {

@@ -20,6 +20,7 @@ export { toSarif } from './check/sarif.ts';
 export { toSummary } from './review/summary.ts';
 export { toTerminal, type TerminalOptions } from './check/terminal.ts';
 export { asArgument } from './check/terminal-text.ts';
+export { incompleteLines, notCheckedClause } from './check/incomplete.ts';
 export { toVerdict, type Outcome } from './check/verdict.ts';
 export type { FindingDetails } from './check/entries.ts';
 export { visible } from '../base/visible.ts';

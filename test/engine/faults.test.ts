@@ -37,7 +37,10 @@ describe('a fault in one rule', () => {
       warnings: [{ path: 'a.ts', message: MESSAGE, internal: true }],
     });
     expect((await fallacies(root, 'check', '--preset', 'all')).stdout).toContain('in 1 file; 1 internal fault');
-    expect(await fallacies(root, 'check', '--preset', 'all', '--quiet')).toMatchObject({ code: 1, stderr: `warning: a.ts: ${MESSAGE}\n` });
+    expect(await fallacies(root, 'check', '--preset', 'all', '--quiet')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining(`warning: a.ts: ${MESSAGE}\n`) as string,
+    });
     expect((await fallacies(root, 'check', '--preset', 'all', '--strict-input')).code).toBe(2);
   });
 

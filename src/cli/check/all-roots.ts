@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
 import { createFileHost, discoverFiles, findRoot, portablePath, workTreeOf } from '../../discover/index.ts';
-import { visible } from '../../report/index.ts';
+import { incompleteLines, notCheckedClause, visible } from '../../report/index.ts';
 import type { ExitCode } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
@@ -22,12 +22,14 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
   const headings = options.format === 'terminal' ? io.stdout : io.stderr;
   let highest: ExitCode = 0;
   const failed: string[] = [];
+  let incomplete = 0;
+  const onIncomplete = (files: number): void => void (incomplete += files);
   for (const pathPrefix of prefixes) {
     await headings.write(`Checking ./${visible(pathPrefix)}\n`);
     const inner = prefixes.filter((other) => other !== pathPrefix && other.startsWith(pathPrefix));
     const exclusions = inner.map((other) => `!${other.slice(pathPrefix.length)}`);
     const cwd = path.resolve(outermost, pathPrefix);
-    const code = await runCheck(exclusions, { ...options, pathPrefix }, { ...session, io: { ...io, cwd } }).catch(
+    const code = await runCheck(exclusions, { ...options, pathPrefix, onIncomplete }, { ...session, io: { ...io, cwd } }).catch(
       async (error: unknown): Promise<ExitCode> => {
         if (!(error instanceof InputError)) throw error;
         await io.stderr.write(
@@ -39,10 +41,15 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
     if (code > highest) highest = code;
     if (code > 0) failed.push(`./${visible(pathPrefix)}`);
   }
-  const verdict =
-    failed.length === 0 ? 'Passed in every root.' : `Failed in ${failed.length} of ${prefixes.length} roots: ${failed.join(', ')}`;
-  if (options.format === 'terminal' && !options.quiet) await io.stdout.write(`\n${verdict}\n`);
+  if (options.format === 'terminal' && !options.quiet) await io.stdout.write(`\n${verdictOfAll(failed, prefixes.length, incomplete)}\n`);
+  if (options.format === 'github') for (const line of incompleteLines(incomplete)) await io.stdout.write(`In all roots, ${line}\n`);
   return highest;
+}
+
+function verdictOfAll(failed: readonly string[], roots: number, incomplete: number): string {
+  if (failed.length > 0)
+    return [`Failed in ${failed.length} of ${roots} roots: ${failed.join(', ')}`, ...incompleteLines(incomplete)].join('\n');
+  return incomplete === 0 ? 'Passed in every root.' : `Incomplete: no root failed, but ${notCheckedClause(incomplete)}.`;
 }
 
 /** The roots that have source files, such as `orders/`; the outermost is empty. A submodule is no root here, since git refs differ in it. */

@@ -11,7 +11,8 @@ export function buildCheckReport(
   analysis: Analysis,
   { contexts, unknown }: { readonly contexts: readonly FileContext[]; readonly unknown: boolean },
 ): CheckReport {
-  const { findings, judgements, files } = analysis;
+  const { findings, judgements, files, notCheckedInFull = [] } = analysis;
+  const filesJudgedInPart = files.filter(({ judged, path }) => judged && notCheckedInFull.includes(path)).length;
   const open = findings.filter(({ suppression }) => !suppression);
   const unknownSites = judgements.flatMap((judgement): UnknownSite[] => {
     const {
@@ -39,6 +40,8 @@ export function buildCheckReport(
       filesRead: files.length,
       filesJudged: files.filter(({ judged }) => judged).length,
       ...(analysis.notJudged && { filesNotJudged: analysis.notJudged }),
+      ...(notCheckedInFull.length > 0 && { notCheckedInFull }),
+      ...(filesJudgedInPart > 0 && { filesJudgedInPart }),
       ...(analysis.notFollowed !== undefined && { notFollowed: analysis.notFollowed }),
       unknown: unknownSites.length,
       ...(internalFaults > 0 && { internalFaults }),

@@ -35,6 +35,7 @@ export function verdictOf(analysis: Analysis, options: CheckOptions, { io, confi
     failing: findings,
     otherFailures,
     judgedNothing,
+    incomplete: analysis.notCheckedInFull?.length,
     isFiltered: newSince !== undefined || (baseline && hasBaselineFile(root)),
     isOfChanges,
     edits: {

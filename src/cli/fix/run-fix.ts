@@ -56,6 +56,7 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const outcome: Outcome = {
     failOn: options.failOn,
     failing: left,
+    incomplete: plan.after.notCheckedInFull?.length,
     edits: { safe: 0, unsafe: needingUnsafe(plan).filter((finding) => left.includes(finding)).length },
     flags: selectionFlags(options, config, io.cwd),
     paths: given,
@@ -77,8 +78,8 @@ function analyserOf(options: AnalysisOptions): (texts: Texts) => Results {
     for (const path of [...overlaid, ...texts.keys()]) workspace.update(path, texts.get(path));
     overlaid = [...texts.keys()];
     // The whole analysis would keep its program in memory while the next one is built.
-    const { findings, judgements, warnings, notes } = workspace.judge();
-    const results = { findings, judgements, warnings, notes };
+    const { findings, judgements, warnings, notes, notCheckedInFull = [] } = workspace.judge();
+    const results = { findings, judgements, warnings, notes, notCheckedInFull };
     known.set(texts, results);
     return results;
   };

@@ -73,6 +73,10 @@ export interface Summary {
   readonly filesJudged: number;
   /** Requested files that no rule ran on, by reason. */
   readonly filesNotJudged?: Readonly<Record<string, number>>;
+  /** The paths of the files that had an internal fault, or were too large, too deep or not open to read; absent without any. */
+  readonly notCheckedInFull?: readonly string[];
+  /** How many of those are among `filesJudged`, because rules ran on them; absent without any. */
+  readonly filesJudgedInPart?: number;
   /** What was missed, in words, if most routes have no known handler or very few entry points were found. */
   readonly notFollowed?: string;
   /** Why no file was judged, as the warning says it. */

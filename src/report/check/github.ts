@@ -1,6 +1,7 @@
 import type { BranchPlace, ListedRisk } from '../../../checklist/index.ts';
 import type { Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
+import { incompleteLines } from './incomplete.ts';
 import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { messageLines } from './message-lines.ts';
 import { howToAnswer, placeLabel, placeMessage } from './new-places.ts';
@@ -11,6 +12,7 @@ import { visible } from '../../base/visible.ts';
 
 const COMMANDS: Readonly<Record<Severity, string>> = { critical: 'error', high: 'error', medium: 'warning', low: 'notice' };
 const MAX_RELATED = 5;
+const MAX_UNCHECKED = 10;
 
 /**
  * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk or place, then the summary.
@@ -26,7 +28,22 @@ export function toGithub(report: CheckReport, pathPrefix: string): string {
     ...confirmed.filter((risk) => risk.severity === severity).map(riskAnnotation),
   ]);
   const drafts = reviewerRisks.filter(({ proposed }) => proposed).map(riskAnnotation);
-  return `${[...incompleteAnnotations(report, pathPrefix), ...worstFirst, ...places.map(placeAnnotation), ...drafts, ...closedLines(report).map(visible), summaryLine(report)].join('\n')}\n`;
+  const annotations = [
+    ...uncheckedAnnotations(report, pathPrefix),
+    ...incompleteAnnotations(report, pathPrefix),
+    ...worstFirst,
+    ...places.map(placeAnnotation),
+    ...drafts,
+  ];
+  const closing = [...closedLines(report).map(visible), summaryLine(report), ...incompleteLines(report.summary.notCheckedInFull?.length)];
+  return `${[...annotations, ...closing].join('\n')}\n`;
+}
+
+/** One for all files that were not checked in full, so that they cannot crowd out the findings. */
+function uncheckedAnnotations({ summary: { notCheckedInFull: paths = [] } }: CheckReport, pathPrefix: string): readonly string[] {
+  const named = paths.slice(0, MAX_UNCHECKED).map((path) => pathPrefix + path);
+  const more = paths.length > named.length ? [`and ${paths.length - named.length} more`] : [];
+  return incompleteLines(paths.length).map((line) => command('warning', { title: 'fallacies/incomplete' }, [line, ...named, ...more]));
 }
 
 function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {

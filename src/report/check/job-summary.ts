@@ -2,6 +2,7 @@ import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf } from './entries.ts';
 import { fixFirst } from './fix-first.ts';
+import { incompleteLines } from './incomplete.ts';
 import { messageLines } from './message-lines.ts';
 import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
@@ -27,6 +28,7 @@ export function toJobSummary(report: CheckReport, { complete = false }: { readon
     ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
     ...firstRows(['Severity', 'Id', 'Risk that this change closes', 'Outcome'], closedRows(report), maxRows),
     ...firstRows(['Where', 'Warning'], warnings, maxRows),
+    ...incompleteLines(report.summary.notCheckedInFull?.length).map((line) => `**${line}**`),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
 }

@@ -6,6 +6,7 @@ const REASONS: Readonly<Record<string, string>> = {
   ignored: 'ignored by settings',
   unsupported: 'of an unsupported type',
   link: 'behind a broken or outside link',
+  inPart: 'not checked in full',
 };
 
 /** The totals of a check, below a line each for the routes not followed and the files not judged, if there are any. */
@@ -20,8 +21,11 @@ export function summaryLine(report: CheckReport, unsupportedTypes: readonly stri
     .join('\n');
 }
 
-function notJudgedText({ filesNotJudged = {} }: CheckReport['summary'], unsupportedTypes: readonly string[]): string {
-  const reasons = Object.entries(filesNotJudged).sort(([, a], [, b]) => b - a);
+function notJudgedText(
+  { filesNotJudged = {}, filesJudgedInPart: inPart }: CheckReport['summary'],
+  unsupportedTypes: readonly string[],
+): string {
+  const reasons = Object.entries({ ...filesNotJudged, ...(inPart !== undefined && { inPart }) }).sort(([, a], [, b]) => b - a);
   if (reasons.length === 0) return '';
   const total = reasons.reduce((sum, [, files]) => sum + files, 0);
   const types = unsupportedTypes.length === 0 ? '' : ` (${unsupportedTypes.map(visible).join(', ')})`;
@@ -52,11 +56,13 @@ function totals({ summary, unknown, hotspots, contexts }: CheckReport): string {
     .join('; ');
 }
 
-function foundText({ findings, filesWithFindings, filesJudged, baselined = 0, preexisting = 0 }: CheckReport['summary']): string {
+function foundText(summary: CheckReport['summary']): string {
+  const { findings, filesWithFindings, filesJudged, filesJudgedInPart = 0, baselined = 0, preexisting = 0 } = summary;
   const counts = Object.entries(findings)
     .filter(([, found]) => found > 0)
     .map(([severity, found]) => `${found} ${severity}`);
-  if (counts.length === 0) return `no ${baselined + preexisting > 0 ? 'new ' : ''}findings in ${count(filesJudged, 'file')}`;
+  if (counts.length === 0)
+    return `no ${baselined + preexisting > 0 ? 'new ' : ''}findings in ${count(filesJudged - filesJudgedInPart, 'file')}`;
   return `${counts.join(', ')} in ${count(filesWithFindings, 'file')}`;
 }
 

@@ -2,8 +2,9 @@
 import type { Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import { visible } from '../../base/visible.ts';
 import { count } from '../markdown-text.ts';
-import { createPalette } from '../palette.ts';
+import { createPalette, type Palette } from '../palette.ts';
 import { wrap } from '../wrap.ts';
+import { incompleteLines, notCheckedClause } from './incomplete.ts';
 import { asArgument } from './terminal-text.ts';
 
 export interface Outcome {
@@ -13,6 +14,8 @@ export interface Outcome {
   /** Why else the run fails, as clauses. */
   readonly otherFailures?: readonly string[];
   readonly judgedNothing?: boolean;
+  /** How many files were not checked in full. */
+  readonly incomplete?: number | undefined;
   /** Old findings were left out. */
   readonly isFiltered?: boolean;
   /** Only changed files were reported. */
@@ -38,14 +41,23 @@ interface VerdictOptions {
 
 export function toVerdict(outcome: Outcome, { colours, width }: VerdictOptions): string {
   const palette = createPalette(colours);
-  const { failing, otherFailures = [], directory = '' } = outcome;
+  const lines = verdictLines(outcome, palette);
+  return lines.map((line) => `${wrap(line, width, '    ')}\n`).join('');
+}
+
+function verdictLines(outcome: Outcome, palette: Palette): readonly string[] {
+  const { failing, otherFailures = [], directory = '', incomplete = 0 } = outcome;
   const reasons = [...(failing.length > 0 ? [failingText(outcome)] : []), ...otherFailures];
-  const verdict =
-    reasons.length === 0 ? `${palette.bold('Passed:')} ${passingText(outcome)}.` : `${palette.red('Failed:')} ${reasons.join(', and ')}.`;
+  if (reasons.length === 0 && incomplete === 0) return [`${palette.bold('Passed:')} ${passingText(outcome)}.`];
+  if (reasons.length === 0) {
+    return [`${palette.bold('Incomplete:')} ${passingText({ ...outcome, judgedNothing: false })}, but ${notCheckedClause(incomplete)}.`];
+  }
   const steps = failing.length === 0 ? [] : [...fixStep(outcome), ...baselineStep(outcome)];
-  return [verdict, ...steps.map((step) => `  ${directory === '' ? '' : `In ${visible(directory)}, `}${step}`)]
-    .map((line) => `${wrap(line, width, '    ')}\n`)
-    .join('');
+  return [
+    `${palette.red('Failed:')} ${reasons.join(', and ')}.`,
+    ...steps.map((step) => `  ${directory === '' ? '' : `In ${visible(directory)}, `}${step}`),
+    ...incompleteLines(incomplete),
+  ];
 }
 
 function levelOf(failOn: Outcome['failOn']): string {
