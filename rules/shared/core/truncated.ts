@@ -41,9 +41,13 @@ export function judgeWithinLimits<MessageId extends string>(
   return result;
 }
 
-function affects({ scope, location }: Truncation, at: Location): boolean {
-  if (scope === 'file') return true;
-  return at.path === location.path && location.start.offset <= at.start.offset && at.end.offset <= location.end.offset;
+/** A fault in one argument also affects the call around it. */
+function affects({ scope, location, isFault }: Truncation, at: Location): boolean {
+  return scope === 'file' || contains(location, at) || (isFault === true && contains(at, location));
+}
+
+function contains(outer: Location, inner: Location): boolean {
+  return outer.path === inner.path && outer.start.offset <= inner.start.offset && inner.end.offset <= outer.end.offset;
 }
 
 function isSamePlace(a: Location, b: Location): boolean {
