@@ -10,7 +10,7 @@ import { scratch } from '../support/scratch.ts';
 
 const CLEAN = 'export const one = 1;\n';
 const FAULTY = "export const load = () => fetch('https://stock.acme.dev');\n";
-const DEEP = `export const deep = ${'('.repeat(20_000)}1${')'.repeat(20_000)};\n`;
+const DEEP = `export const deep = ${'(\n'.repeat(20_000)}1${')\n'.repeat(20_000)};\n`;
 const LARGE = ' '.repeat(LIMITS.fileSize + 1);
 const ROOT = '{ "root": true }';
 const MISSING = '1 file was not checked in full, so findings may be missing.';
@@ -37,7 +37,7 @@ describe.each([
     expect(first.code).toBe(0);
     expect(first.stdout).toMatch(/1 file not judged: .*\nno findings in 1 file\n/);
     expect(lastLine(first.stdout)).toBe(INCOMPLETE);
-    expect(await fallacies(root, 'check', ...cache)).toEqual(first);
+    expect(await fallacies(root, 'check', ...cache)).toEqual({ ...first, asked: undefined });
     expect(await ending(root, 'fix')).toMatch(/^Incomplete: .* is left, but 1 file/);
     expect((await fallacies(root, 'check', '--quiet')).stderr).toContain('warning: b.ts: ');
 
