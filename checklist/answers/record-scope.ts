@@ -1,5 +1,5 @@
 /** Ratings, the outcome and the entries for whole problems belong to what was reviewed: one service, or the repository. */
-import type { ServiceModel } from '../../src/system/index.ts';
+import { NO_OTHER_CODE, type ServiceModel } from '../../src/system/index.ts';
 import { riskKinds } from '../guidelines/risk-kinds.ts';
 import type { AnswersFile, Evidence, FileEntry, RecordScope, ServiceEntries, SystemRisk, TriageEntry } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
@@ -76,7 +76,8 @@ export function recordScopeOf(written: AnswersFile, service: ServiceModel | unde
     const repository = { ...(meeting && { meeting: meetingOutcome(meeting) }), rated };
     return { service: service.name, ...((meeting !== undefined || rated > 0) && { repository }), ...common };
   }
-  const services = reviewed.system.services.flatMap((one) => {
+  const listed = reviewed.isPartial ? reviewed.system.services : [...reviewed.system.services, NO_OTHER_CODE];
+  const services = listed.flatMap((one) => {
     const own = entriesOf(one, recorded, reviewed.allServices);
     return allOf(own).length > 0 ? { service: one.name, ...(own.meeting && { meeting: meetingOutcome(own.meeting) }) } : [];
   });

@@ -1,6 +1,6 @@
 /** Narrows a review to some of the services. */
 import { InputError } from '../../src/base/input-error.ts';
-import type { ServiceModel, SystemModel } from '../../src/system/index.ts';
+import { NO_OTHER_CODE, type ServiceModel, type SystemModel } from '../../src/system/index.ts';
 
 /** Stands in where an analysis has no model. */
 export const NO_SYSTEM: SystemModel = {
@@ -22,10 +22,15 @@ export const NO_SYSTEM: SystemModel = {
   decisions: { records: [], maxAgeDays: 0 },
 };
 
-/** By its name, or else by an alias. */
+/** By its name, or else by an alias. `(other code)` is always found. */
 export function findService(name: string, services: readonly ServiceModel[]): ServiceModel | undefined {
-  return services.find((one) => one.name === name) ?? services.find(({ aliases }) => aliases?.includes(name));
+  return [...services, NO_OTHER_CODE].find((one) => one.name === name) ?? services.find(({ aliases }) => aliases?.includes(name));
 }
+
+/** Why a review of `(other code)` can be empty. */
+export const NO_OTHER_CODE_NOTE =
+  '(other code) holds no code here: all code with remote calls belongs to a service, or nothing starts it. Its entries still count. ' +
+  'A review without --service has the findings of every file.';
 
 /** The service that a development setup starts under this name. */
 export function serviceOfCopy(name: string, services: readonly ServiceModel[]): ServiceModel | undefined {
