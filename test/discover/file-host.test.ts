@@ -27,12 +27,16 @@ describe('a source file', () => {
   });
 
   it('that is binary is left out, and named', () => {
-    expect(read(Buffer.from([0x47, 0x40, 0x00, 0x10]))).toEqual({ warning: { path: 'a.ts', message: 'left out: it is a binary file' } });
+    expect(read(Buffer.from([0x47, 0x40, 0x00, 0x10]))).toEqual({
+      warning: { path: 'a.ts', message: 'left out: it is a binary file' },
+      isNoCode: true,
+    });
   });
 
   it('that is a translation in XML is left out, and named', () => {
     expect(read('<?xml version="1.0"?>\n<!DOCTYPE TS><TS></TS>')).toEqual({
       warning: { path: 'a.ts', message: 'left out: it is an XML document' },
+      isNoCode: true,
     });
   });
 
