@@ -1,6 +1,6 @@
 /** Whether awaiting a value pauses, and for how long. The search follows promises and project functions down to a timer. */
 import { flowsFromRef } from '../../link/dataflow/index.ts';
-import { contains, functionBody, nodesIn, type ValueId } from '../../link/ir/index.ts';
+import { contains, functionBody, nodesIn, type Value, type ValueId } from '../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery, exceeds, limits } from '../../link/query/index.ts';
 import { argumentAt, callees, type Callee, type CallRef, type FunctionValue, type Program, type Ref } from '../../link/values/index.ts';
 import { arrayCallbackOf, reachOfFunction } from '../calls/index.ts';
@@ -11,11 +11,13 @@ interface Search {
   /** The number of steps from the awaited value. */
   readonly depth: number;
   readonly stopsAtFirst: boolean;
+  /** The callbacks that the search is inside. They get no frame of their own, so nothing else ends their recursion. */
+  readonly callbacks: readonly Value[];
 }
 
-const FIND_ALL: Search = { depth: 0, stopsAtFirst: false };
-const FIND_FIRST: Search = { depth: 0, stopsAtFirst: true };
-const deeper = ({ depth, stopsAtFirst }: Search): Search => ({ depth: depth + 1, stopsAtFirst });
+const FIND_ALL: Search = { depth: 0, stopsAtFirst: false, callbacks: [] };
+const FIND_FIRST: Search = { depth: 0, stopsAtFirst: true, callbacks: [] };
+const deeper = (search: Search): Search => ({ ...search, depth: search.depth + 1 });
 
 /** The waits behind an awaited value, one for each call path. Use {@link hasWait} unless their durations matter. */
 export function waitsOf(program: Program, ref: Ref): readonly Wait[] {
@@ -170,9 +172,10 @@ function wrappedWaits(program: Program, wrapper: FunctionValue, ref: CallRef, se
 /** The waits of the inline callback at this position. A callback that also awaits something else is not a pause. */
 function onlyWaitsOf(program: Program, ref: CallRef, position: number, search: Search): readonly Wait[] {
   const given = ref.unit.value(ref.call.arguments[position]?.value);
-  if (given?.kind !== 'function') return [];
+  if (given?.kind !== 'function' || search.callbacks.includes(given)) return [];
+  const inside = deeper({ ...search, callbacks: [...search.callbacks, given] });
   const awaited = awaitedIn(program, { is: 'function', unit: ref.unit, function: given.function, frame: ref.frame });
-  const waitsPerAwait = awaited.map((id) => waitsOfValue(program, { ...ref, id }, deeper(search)));
+  const waitsPerAwait = awaited.map((id) => waitsOfValue(program, { ...ref, id }, inside));
   return waitsPerAwait.every((waits) => waits.length > 0) ? waitsPerAwait.flat() : [];
 }
 
