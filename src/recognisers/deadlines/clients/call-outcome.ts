@@ -9,6 +9,7 @@ import { absentOutcome, strongest, withInherited, type Outcome } from '../model/
 import { unknownIfConfigurable } from '../options/conditional-options.ts';
 import { libraryDefaultsOutcome, underlyingFetchOutcome, unknownIfIntercepted } from '../options/defaults.ts';
 import { unlessDispatcherRejected } from '../options/dispatchers.ts';
+import { outcomeWithOptionalDispatcher } from '../options/optional-dispatcher.ts';
 import { optionsOutcome } from '../options/options.ts';
 import { replacedFetchOutcome } from '../options/replaced-fetch.ts';
 import { boundAround } from '../timers/bounds.ts';
@@ -79,7 +80,7 @@ export function perCallOutcome(program: Program, ref: CallRef, callee: RemoteCal
     optionsIncludingUnresolved(program, ref, callee.operation.options ?? []),
   );
   const { library } = callee;
-  const written = optionsOutcome(program, facts, { place: 'call', options, call: ref, library });
+  const written = outcomeWithOptionalDispatcher(program, facts, { place: 'call', options, call: ref, library });
   const fromOptions = unlessDispatcherRejected(program, ref.unit, callee.on, written);
   const afterInterceptors = callee.on === undefined ? fromOptions : unknownIfIntercepted(program, callee.on, facts, ref, fromOptions);
   const outcome = unlessMistimed(ref, unknownIfClearedEarly(ref, unknownIfConfigurable(ref, afterInterceptors)));
