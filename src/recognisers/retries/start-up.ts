@@ -4,7 +4,7 @@ import { SHUTDOWN_FLAG, START_UP_FUNCTION } from '../../link/heuristics/index.ts
 import { atomsOf, callsNamed, enclosing, functionBody, isUsedAsPromise, nodesIn, variableReadBy } from '../../link/ir/index.ts';
 import type { FileUnit, FunctionFacts, FunctionId, LoopRegion, Span } from '../../link/ir/index.ts';
 import type { RetryConstruct } from '../../link/program-facts.ts';
-import { defineQuery, limits } from '../../link/query/index.ts';
+import { defineQuery, exceeds, limits } from '../../link/query/index.ts';
 import { returnsOf, type Program } from '../../link/values/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isStartUpRoot, timingOf, triggersOf } from '../../models/start-up/index.ts';
@@ -16,18 +16,14 @@ import { loopPathsOf, loopsIn } from './loops/loop.ts';
 import { retryLoopsIn } from './loops/recognise-loop.ts';
 import { functionAtOffset, isInEventListener, isWithin } from './policy/nested-functions.ts';
 
-/** 'later' means for a request, an event or a message, or repeatedly. 'truncated' means that there are too many callers to follow. */
-type Phase = 'start' | 'later' | 'unknown' | 'truncated';
+/** 'later' means for a request, an event or a message, or repeatedly. */
+type Phase = 'start' | 'later' | 'unknown';
 
 export function startUpFacts(program: Program, unit: FileUnit, retry: RetryConstruct): Partial<RetryConstruct> {
   const fn = functionAtOffset(unit, retry.location.start.offset);
-  const phase = runsWhereWritten(unit, retry) ? phaseOfFunction(program, unit, fn, new Map()) : 'unknown';
+  const phase = runsWhereWritten(unit, retry) ? searchPhase((seen) => phaseOfFunction(program, unit, fn, seen)) : 'unknown';
   const beginsAtStart = phase === 'start';
   if (beginsAtStart && reopensStreamForever(unit, fn, retry)) return { purpose: 'connection', lifetime: 'process' };
-  // A constant delay is acceptable only at start-up, so it cannot be judged without the phase.
-  if (phase === 'truncated' && retry.delay.kind === 'constant' && hasStartUpPace(retry)) {
-    return { delay: { kind: 'unknown', reason: 'it has too many callers to tell whether it runs only at start-up' }, lifetime: 'unknown' };
-  }
   const servesUntilStopped = beginsAtStart && isLifelongLoop(program, unit, retry);
   const waitsForDependency = hasStartUpPace(retry) && !servesUntilStopped && (beginsAtStart || exitsWhenExhausted(unit, fn, retry));
   const runsOnlyAtStart = (beginsAtStart || isRescheduledFromStart(program, unit, retry)) && endsBeforeServing(program, unit, retry);
@@ -93,9 +89,8 @@ function isRescheduledFromStart(program: Program, unit: FileUnit, { form, locati
     const timer = unit.passedTo(id)?.call;
     if (timer === undefined || !containsRetry(timer) || !isWithin({ unit, call: timer }, unit, id)) return false;
     const callers = callersOf(program, { is: 'function', unit, function: id }).filter(({ call }) => call !== timer);
-    return (
-      !isInEventListener({ unit, call: timer }) && combinePhases(callers.map((ref) => phaseOfCall(program, ref, new Map()))) === 'start'
-    );
+    if (isInEventListener({ unit, call: timer })) return false;
+    return combinePhases(callers.map((ref) => searchPhase((seen) => phaseOfCall(program, ref, seen)))) === 'start';
   });
 }
 
@@ -103,6 +98,14 @@ function isRescheduledFromStart(program: Program, unit: FileUnit, { form, locati
 function runsWhereWritten(unit: FileUnit, { form, location }: RetryConstruct): boolean {
   if (form === 'helper') return unit.facts.calls.some((call) => call.span[0] === location.start.offset && isUsedAsPromise(call));
   return form === 'loop' || form === 'recursion' || form === 'timer';
+}
+
+/** Runs one search. One caller that runs later settles the phase, so the callers beyond the limit matter only if there is none. */
+function searchPhase(search: (seen: Map<string, Phase>) => Phase): Phase {
+  const seen = new Map<string, Phase>();
+  const phase = search(seen);
+  if (phase !== 'later') exceeds(seen.size, 'retryPaths.transitiveCallers');
+  return phase;
 }
 
 /** Follows the triggers up to a start-up root. If they decide nothing, a name like `bootstrap` counts as start-up. */
@@ -115,14 +118,14 @@ function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen:
   if (parent !== undefined && fn.name === undefined) {
     const edge = callbackEdgeOf({ unit, function: id });
     if (edge?.call.function === parent.id) return phaseOfCall(program, edge, seen);
-    // A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished.
-    return returnsOf(program, parent).some(({ value }) => value === fn.value) ? 'later' : phaseOfFunction(program, unit, parent.id, seen);
+    return isReturned(program, unit, fn) ? 'later' : phaseOfFunction(program, unit, parent.id, seen);
   }
   if (isDecoratedEntry(program, unit, fn)) return 'later';
   const key = `${unit.path}#${String(fn.id)}`;
   const cached = seen.get(key);
-  if (cached !== undefined || seen.size >= limits.retryPaths.transitiveCallers) return cached ?? 'truncated';
+  if (cached !== undefined) return cached;
   seen.set(key, 'unknown'); // Ends the search if the callers form a cycle.
+  if (seen.size > limits.retryPaths.transitiveCallers) return 'unknown';
   const callers = triggersOf(program, { unit, function: id });
   const schedulesItself = callers.some(
     (ref) => isWithin(ref, unit, fn.id) && (isInEventListener(ref) || timingOf(program, ref) !== 'same-phase'),
@@ -130,8 +133,15 @@ function phaseOfFunction(program: Program, unit: FileUnit, id: FunctionId, seen:
   const outsideCallers = callers.filter((ref) => !isWithin(ref, unit, fn.id));
   let phase = schedulesItself ? 'later' : combinePhases(outsideCallers.map((ref) => phaseOfCall(program, ref, seen)));
   if (phase === 'unknown' && (isStartUpRoot({ unit, function: id }) || START_UP_FUNCTION.test(fn.name ?? ''))) phase = 'start';
+  if (phase === 'unknown' && isReturned(program, unit, fn)) phase = 'later';
   seen.set(key, phase);
   return phase;
+}
+
+/** A returned closure, as in `(options) => async (request) => …`, runs after its parent has finished. */
+function isReturned(program: Program, unit: FileUnit, fn: FunctionFacts): boolean {
+  const parent = unit.function(fn.parent);
+  return parent !== undefined && returnsOf(program, parent).some(({ value }) => value === fn.value);
 }
 
 /** No call leads to a method under `@Get()` or `@Cron()`. */
@@ -174,6 +184,5 @@ function loopsUntilReady(unit: FileUnit, { test }: LoopRegion): boolean {
 
 function combinePhases(phases: readonly Phase[]): Phase {
   if (phases.includes('later')) return 'later';
-  if (phases.includes('truncated')) return 'truncated';
   return phases.includes('start') ? 'start' : 'unknown';
 }
