@@ -1,7 +1,7 @@
 /** Evaluates the instance members and static members of project classes. */
 import type { ClassFacts, FieldFacts, FunctionId, MethodFacts, ParameterFacts, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { limits } from '../query/limits.ts';
+import { exceeds } from '../query/truncation.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import {
   choose,
@@ -173,11 +173,18 @@ export function staticMember(program: Program, value: Extract<Abstract, { is: 'c
     const fn = { is: 'function', unit: value.unit, function: method.function, receiver: value } as const;
     return method.kind === 'getter' ? program.returns(fn, undefined) : fn;
   }
-  return assignedMember(program, value.unit, facts?.value, name) ?? inheritedStatic(program, value.unit, facts, name);
+  return assignedMember(program, value.unit, facts?.value, name) ?? inheritedStatic(program, value, facts, name);
 }
 
-function inheritedStatic(program: Program, unit: FileUnit, facts: ClassFacts | undefined, name: string): Abstract {
-  return facts?.extends === undefined ? unknown(`no static ${name}`) : program.property(classAt(program, unit, facts.extends), name);
+/** The class that a mixin returns has the frame of that call, so in `Stamped(Model)` it extends `Model`, whatever other callers pass. */
+function inheritedStatic(
+  program: Program,
+  { unit, frame }: Extract<Abstract, { is: 'class' }>,
+  facts: ClassFacts | undefined,
+  name: string,
+): Abstract {
+  if (facts?.extends === undefined) return unknown(`no static ${name}`);
+  return program.property(classAt(program, unit, facts.extends, frame), name);
 }
 
 function staticField(program: Program, value: Extract<Abstract, { is: 'class' }>, field: FieldFacts): Abstract {
@@ -295,7 +302,7 @@ function passedBySubclasses(program: Program, base: InstanceValue, facts: ClassF
   if (declared?.is !== 'parameter' && !(declared?.is === 'library' && declared.injected)) return undefined;
   if (constructionsOf(program, unit, base.class).length > 0) return undefined;
   const subclasses = subclassesOf(program, unit, facts);
-  if (subclasses.length === 0 || subclasses.length > limits.values.constructions) return undefined;
+  if (subclasses.length === 0 || exceeds(subclasses.length, 'values.constructions')) return undefined;
 
   const passed = choose(
     subclasses.map((subclass) => {

@@ -75,8 +75,8 @@ export function parentInstance(program: Program, instance: InstanceValue, facts:
 }
 
 /** Evaluates an expression that is used as a class. A whole module, `require('./service')`, resolves to the value that it exports. */
-export function classAt(program: Program, unit: FileUnit, id: ValueId): Abstract {
-  const parent = program.evaluate({ unit, id });
+export function classAt(program: Program, unit: FileUnit, id: ValueId, frame?: Frame): Abstract {
+  const parent = program.evaluate({ unit, id, frame });
   return parent.is === 'namespace' ? (moduleExportsValue(program, parent.path) ?? parent) : parent;
 }
 

@@ -7,6 +7,11 @@ import { callees, returnsOf, type Abstract, type CallRef, type FunctionValue, ty
 /** An expression of one kind. `a < b` is an `Expression<'binary'>`. */
 export type Expression<Kind extends Value['kind']> = Extract<Value, { kind: Kind }>;
 
+/** Matches `list.push(item)` and `list.unshift(item)`. */
+export function addsToList(unit: FileUnit, call: CallEvent): boolean {
+  return /^(unshift|push)$/.test(unit.callName(call));
+}
+
 /** Matches `==`, `===`, `!=` and `!==`. */
 export function isEqualityOperator(operator: string): boolean {
   return /^[!=]==?$/.test(operator);

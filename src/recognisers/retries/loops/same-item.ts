@@ -2,6 +2,7 @@
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { argumentId, callsInBlock, contains, isDropped, sameValue } from '../../../link/ir/index.ts';
 import type { Block, CallEvent, FileUnit, Node, TryRegion, ValueId } from '../../../link/ir/index.ts';
+import { addsToList } from '../conditions/expressions.ts';
 import { hasTestOutcome, type Path } from '../conditions/path.ts';
 import { loopConditions, variableWritten } from './loop-facts.ts';
 import type { Loop } from './loop.ts';
@@ -38,7 +39,7 @@ function nodesOnPath(unit: FileUnit, block: Block, path: Path): Block {
 
 /** Matches `const item = list.shift(); … catch { list.unshift(item); }`. */
 function putsItemBack({ unit, region }: Loop, node: Node): boolean {
-  if (node.kind !== 'call' || !/^(unshift|push)$/.test(unit.callName(node))) return false;
+  if (node.kind !== 'call' || !addsToList(unit, node)) return false;
   const removal = unit.callOf(argumentId(node, 0));
   if (removal === undefined || !removesItem(unit, removal) || !contains(region.span, removal.span)) return false;
   const [source, target] = [unit.receiverId(removal), unit.receiverId(node)];

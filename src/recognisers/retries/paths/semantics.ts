@@ -10,7 +10,7 @@ import { alwaysThrows, neverFails } from '../attempts/failure-propagation.ts';
 import { isFailureCase } from '../attempts/failure-test.ts';
 import { calleeMakesAttempt, isAttempt } from '../attempts/retried-calls.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
-import { rejectionHandlerOf } from '../conditions/expressions.ts';
+import { addsToList, rejectionHandlerOf } from '../conditions/expressions.ts';
 import { ENTRY_PATH } from '../conditions/path.ts';
 import { assume, flagVariables, updateFlag, type Scope } from './assume.ts';
 import { changesNextRequest } from './request-changes.ts';
@@ -33,6 +33,7 @@ export function pathSemanticsOf(scope: Scope): PathSemantics {
     mayDelay: (id) => promisesOf(id).some(mayDelay),
     awaitsEvent: (id) => promisesOf(id).some((one) => waitsForEvent(program, unit, one)),
     callsRemote: (id) => callsRemote(scope, id),
+    refillsList: (call) => addsToList(unit, call),
     swallowingCall: (id) => swallowingCall(scope, id),
     assume: (path, test, truth) => assume(scope, path, test, truth),
     enterCase: (path, subject, label) => {
@@ -105,6 +106,7 @@ const CONTROL_FLOW_ONLY: PathSemantics = {
   mayDelay: () => false,
   awaitsEvent: () => false,
   callsRemote: () => false,
+  refillsList: () => false,
   swallowingCall: () => undefined,
   assume: (path) => path,
   enterCase: (path) => path,

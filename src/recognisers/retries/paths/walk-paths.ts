@@ -29,6 +29,8 @@ export interface PathSemantics {
   readonly mayDelay: (value: ValueId) => boolean;
   readonly awaitsEvent: (value: ValueId) => boolean;
   readonly callsRemote: (value: ValueId) => boolean;
+  /** Whether the call may put a failed item back, as `queue.unshift(item)` does. */
+  readonly refillsList: (call: CallEvent) => boolean;
   /** The `.catch()` call of an awaited value of kind 'swallows'. */
   readonly swallowingCall: (value: ValueId) => CallEvent | undefined;
   /** The path after `test` has evaluated to `truth`, or undefined if that is impossible. */
@@ -57,6 +59,11 @@ function withDelay(path: Path, value: ValueId): Path {
 
 function samePaths(before: Paths, after: Paths): boolean {
   return before === after || (before.length === after.length && before.every((path, index) => path === after[index]));
+}
+
+function differOnlyInTests(a: Path, b: Path): boolean {
+  const waitAlike = a.waits === b.waits && a.possibleWaits === b.possibleWaits;
+  return waitAlike && a.failure === b.failure && a.repaired === b.repaired && a.flags === b.flags;
 }
 
 export class PathWalker {
@@ -198,6 +205,7 @@ export class PathWalker {
     const then = this.block(region.then, this.assumeAll(paths, region.test, runsIf));
     const otherwise = this.block(region.else, this.assumeAll(paths, region.test, !runsIf));
     if (then.length === 0 || otherwise.length === 0) return [...then, ...otherwise];
+    if (this.forksInVain(region, paths, [...then, ...otherwise])) return paths;
     const delaysBefore = Math.max(0, ...paths.map((path) => path.waits.length));
     const delayingArms = [then, otherwise].filter((arm) => arm.every((path) => path.waits.length > delaysBefore));
     const delayed = delayingArms.flat();
@@ -205,6 +213,22 @@ export class PathWalker {
     // In `if (attempt > 0) await sleep(ms)`, the arm without the delay is not a retry that fails to wait.
     const onlyGuardsDelay = delayingArms.length === 1 && this.semantics.isDelayGuard(region.test, delays);
     return onlyGuardsDelay ? delayed : [...then, ...otherwise];
+  }
+
+  /**
+   * Whether an `if` such as `if (verbose) log(error)` doubles many paths and changes nothing on them. A few paths keep its test, which
+   * may hint at the purpose of the retry. The test of `a && b()` always stays, since it is part of a condition that may be a bound.
+   */
+  private forksInVain(region: BranchRegion, before: Paths, after: Paths): boolean {
+    if (region.form !== 'if' || after.length <= limits.retryPaths.pathsAroundCalls) return false;
+    return this.onlyMakesCalls(region) && after.every((path) => before.some((earlier) => differOnlyInTests(path, earlier)));
+  }
+
+  private onlyMakesCalls(region: BranchRegion): boolean {
+    return [...region.then, ...region.else].every((node) => {
+      if (node.kind === 'call') return this.semantics.classifyCall(node) === 'nothing' && !this.semantics.refillsList(node);
+      return node.kind === 'compare' || (node.kind === 'branch' && this.onlyMakesCalls(node));
+    });
   }
 
   private assumeAll(paths: Paths, test: ValueId, truth: boolean): Paths {

@@ -1,0 +1,141 @@
+/** Code that only grows keeps its findings, and a limit that it reaches is named in a verdict. */
+import { describe, expect, test } from 'vitest';
+import { limits } from '../../src/link/query/limits.ts';
+import { runCase } from '../support/run-case.ts';
+
+const times = (count: number, line: (index: string) => string): string =>
+  Array.from({ length: count }, (_, index) => line(String(index))).join('\n');
+
+/** The rule's verdicts on one file. An unknown one is given as the limit that it names, if any. */
+async function verdicts(rule: string, text: string): Promise<readonly string[]> {
+  const { judgements } = await runCase({ rule, files: new Map([['service.js', text]]), marks: [] });
+  return judgements.map(({ verdict, reason = '' }) => /its limit \(([\w.]+)\)/.exec(reason)?.[1] ?? verdict);
+}
+
+describe('a class that gets its client in the constructor', () => {
+  const service = (count: number): string => `import axios from 'axios';
+    class Wallet { constructor(http) { this.http = http; } read() { return this.http.get('https://wallets.acme.dev'); } }
+    ${times(count, (n) => `export const read${n} = () => new Wallet(axios).read();`)}`;
+
+  test.each([
+    [limits.values.constructions, 'breaks'],
+    [limits.values.constructions + 1, 'values.constructions'],
+  ])('with %i constructions: %s', async (count, verdict) => {
+    expect(await verdicts('require-timeout', service(count))).toContain(verdict);
+  });
+
+  test('is not confused with an error class, which marks nothing', async () => {
+    const text = `class Refusal extends Error { constructor(ms) { super('refused'); this.ms = ms; } describe() { return this.ms.toFixed(); } }
+      ${times(limits.values.constructions + 1, (n) => `export const refuse${n} = () => new Refusal(${n});`)}
+      export const read = () => fetch('https://wallets.acme.dev', { signal: AbortSignal.timeout(1000) });`;
+    expect(await verdicts('require-timeout', text)).toEqual(['holds']);
+  });
+});
+
+describe('a retried payout behind layers', () => {
+  const service = (count: number, headers: string): string => `import axios from 'axios'; import pRetry from 'p-retry';
+    ${times(count, (n) => `const layer${n} = (payout, key) => layer${String(Number(n) + 1)}(payout, key);`)}
+    const layer${String(count)} = (payout, key) => axios.post('https://wallets.acme.dev/payouts', payout, { headers: ${headers} });
+    export const settle = (amount, id) => pRetry(() => layer0({ amount }, id), { retries: 3 });`;
+  const depths = Array.from({ length: limits.retries.certainEffectDepth + 2 }, (_, depth) => depth);
+
+  test.each([4, 9])('is a finding behind %i', async (count) => {
+    expect(await verdicts('require-idempotency-key', service(count, '{}'))).toEqual(['breaks']);
+  });
+
+  test('is unknown beyond the limit', async () => {
+    const text = service(limits.retries.certainEffectDepth, '{}');
+    expect(await verdicts('require-idempotency-key', text)).toEqual(['unknown']);
+  });
+
+  test.each(depths)('is no finding with a key behind %i', async (count) => {
+    expect(await verdicts('require-idempotency-key', service(count, "{ 'Idempotency-Key': key }"))).not.toContain('breaks');
+    const inPayload = service(count, '{}').replace('{ amount }', '{ amount, idempotencyKey: id }');
+    expect(await verdicts('require-idempotency-key', inPayload)).not.toContain('breaks');
+  });
+});
+
+describe('a retry with many branches', () => {
+  const service = (head: string, lines: string): string => `export async function load(verbose, stats) {
+    ${head} { try { return await fetch('https://stock.acme.dev'); } catch (error) { ${lines} } }
+  }`;
+
+  test.each([1, 8, 40])('is endless with %i conditional log lines', async (count) => {
+    const lines = times(count, (n) => `if (verbose.part${n}) console.warn(error);`);
+    expect(await verdicts('require-retry-limit', service('while (true)', lines))).toEqual(['breaks']);
+  });
+
+  test('names the limit once paths are merged', async () => {
+    const lines = times(10, (n) => `if (verbose.part${n}) stats.part${n} = error;`);
+    expect(await verdicts('require-retry-limit', service('for (let n = 0; n < 3; n++)', lines))).toEqual(['retryPaths.paths']);
+  });
+
+  test('still sees an item that is put back under a condition', async () => {
+    const text = (count: number): string => `export async function drain(queue, verbose) {
+      while (queue.length > 0) {
+        const item = queue.shift();
+        try { await fetch('https://stock.acme.dev', { method: 'PUT', body: item }); } catch (error) {
+          ${times(count, (n) => `if (verbose.part${n}) console.warn(error);`)}
+          if (error.name === 'TimeoutError') queue.unshift(item);
+        }
+      }
+    }`;
+    expect(await verdicts('require-backoff', text(0))).toEqual(['breaks']);
+    expect(await verdicts('require-backoff', text(8))).toEqual(['breaks']);
+  });
+});
+
+describe('a retry with more callers than are searched', () => {
+  const service = (delay: string): string => `import { setTimeout as sleep } from 'node:timers/promises';
+    async function read(name) {
+      for (let n = 0; n < 4; n++) { try { return await fetch('https://meters.acme.dev/' + name); } catch { await sleep(${delay}); } }
+    }
+    ${times(limits.retryPaths.transitiveCallers + 1, (n) => `export function floor${n}() { return read('${n}'); }`)}`;
+
+  test.each([
+    ['1000', 'breaks'],
+    ['Math.random() * 1000', 'retryPaths.transitiveCallers'],
+  ])('and a delay of %s: %s', async (delay, verdict) => {
+    expect(await verdicts('require-jitter', service(delay))).toEqual([verdict]);
+  });
+});
+
+describe('a model that extends a mixin with many users', () => {
+  const service = (base: string): string => `import { Model } from 'objection'; import { Row } from '@acme/rows';
+    const Audited = (Base) => class extends Base {};
+    const Named = (Base) => class extends Base {};
+    ${times(limits.values.parameterCallers + 1, (n) => `export class Table${n} extends Named(Audited(Model)) {}`)}
+    class Shelf extends ${base} { static tableName = 'shelves'; }
+    export async function add(id, item, me) {
+      const until = new Date(Date.now() + 20000).toISOString();
+      const taken = await Shelf.query().patch({ lockedBy: me, lockedUntil: until }).where('id', id).where('lockedUntil', '<', new Date().toISOString());
+      if (!taken) throw new Error('busy');
+      const shelf = await Shelf.query().findById(id);
+      await Shelf.query().patch({ items: [...shelf.items, item] }).where('id', id);
+      await Shelf.query().patch({ lockedBy: null, lockedUntil: null }).where('id', id);
+    }`;
+
+  test.each([
+    ['Audited(Model)', true],
+    ['Named(Audited(Model))', true],
+    ['Audited(Row)', false],
+  ])('as %s has a finding: %s', async (base, breaks) => {
+    expect((await verdicts('require-fencing', service(base))).includes('breaks')).toBe(breaks);
+  });
+});
+
+test('a callback that passes itself on does not lead the search for a delay to its limit', async () => {
+  const text = `async function walk(node) { return Promise.all(node.children.map(walk)); }
+    export async function load(tree) {
+      for (let n = 0; n < 3; n++) { try { return await fetch('https://stock.acme.dev'); } catch { await walk(tree); } }
+    }`;
+  expect(await verdicts('require-retry-limit', text)).toEqual(['holds']);
+});
+
+test('an optional dispatcher is not judged by the other path if that has a global one', async () => {
+  const text = `import { Agent, ProxyAgent, setGlobalDispatcher } from 'undici';
+    setGlobalDispatcher(new Agent({ headersTimeout: 4000, bodyTimeout: 4000 }));
+    const { proxy } = globalThis.settings;
+    export const read = () => fetch('https://pages.acme.dev', { dispatcher: proxy ? new ProxyAgent(proxy) : undefined });`;
+  expect(await verdicts('require-timeout', text)).toEqual(['unknown']);
+});
