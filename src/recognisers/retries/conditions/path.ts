@@ -1,7 +1,7 @@
 /** The state of one control-flow path through a loop or function: whether an attempt failed, its delays and its branch conditions. */
 import { atomsOf } from '../../../link/ir/index.ts';
 import type { Atom, BindingId, CallEvent, FileFacts, Span, TryRegion, ValueId } from '../../../link/ir/index.ts';
-import { defineLocalQuery, exceeds, limits } from '../../../link/query/index.ts';
+import { defineLocalQuery, limits } from '../../../link/query/index.ts';
 
 /** How a path is known to follow a failure. */
 export type Failure =
@@ -78,7 +78,7 @@ export function hasPresumedFailure({ failure }: Path): boolean {
 export function mergePaths(paths: readonly Path[]): readonly Path[] {
   if (paths.length < 2) return paths;
   const unique = mergeByKey(paths, exactKey, (first) => first);
-  if (!exceeds(unique.length, 'retryPaths.paths')) return unique;
+  if (unique.length <= limits.retryPaths.paths) return unique;
   const byDelays = mergeByKey(unique, (path) => `${coarseKey(path)} ${path.waits.join()}`, intersectTests);
   if (byDelays.length <= limits.retryPaths.paths) return byDelays;
   return mergeByKey(
