@@ -2,9 +2,9 @@
 import type { Span } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import type { Program } from '../values/program.ts';
-import { defineLocalQuery } from './query.ts';
+import { definePlacedLimit } from './placed.ts';
 import { Deferred } from './solver.ts';
-import { FAULT, replay, type Trace } from './truncation.ts';
+import { FAULT } from './truncation.ts';
 
 /** The reason of an unknown value or callee that stands for one whose evaluation threw. */
 export const LOST_TO_FAULT = 'fallacies failed on it';
@@ -20,10 +20,4 @@ export function containFault(program: Program, error: unknown, unit: FileUnit, s
   if (span !== undefined) noteFault(unit, span);
 }
 
-/** Records that the running search lacks something about this code. It has its place from the start, so it marks no other code. */
-export function noteFault(unit: FileUnit, span: Span): void {
-  replay(faultAt(span, unit));
-}
-
-/** Traces are joined by identity, so each place has one. */
-const faultAt = defineLocalQuery((span: Span, { path }: FileUnit): Trace => [{ limit: FAULT, path, span, lost: true }]);
+export const noteFault = definePlacedLimit(FAULT);
