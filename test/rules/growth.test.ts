@@ -7,8 +7,8 @@ const times = (count: number, line: (index: string) => string): string =>
   Array.from({ length: count }, (_, index) => line(String(index))).join('\n');
 
 /** The rule's verdicts on one file. An unknown one is given as the limit that it names, if any. */
-async function verdicts(rule: string, text: string): Promise<readonly string[]> {
-  const { judgements } = await runCase({ rule, files: new Map([['service.js', text]]), marks: [] });
+async function verdicts(rule: string, text: string, file = 'service.js'): Promise<readonly string[]> {
+  const { judgements } = await runCase({ rule, files: new Map([[file, text]]), marks: [] });
   return judgements.map(({ verdict, reason = '' }) => /its limit \(([\w.]+)\)/.exec(reason)?.[1] ?? verdict);
 }
 
@@ -24,11 +24,24 @@ describe('a class that gets its client in the constructor', () => {
     expect(await verdicts('require-timeout', service(count))).toContain(verdict);
   });
 
-  test('is not confused with an error class, which marks nothing', async () => {
-    const text = `class Refusal extends Error { constructor(ms) { super('refused'); this.ms = ms; } describe() { return this.ms.toFixed(); } }
+  test('marks no code outside the class', async () => {
+    const text = `class Refusal { constructor(reason) { this.reason = reason; } describe() { return this.reason.describe(); } }
       ${times(limits.values.constructions + 1, (n) => `export const refuse${n} = () => new Refusal(${n});`)}
-      export const read = () => fetch('https://wallets.acme.dev', { signal: AbortSignal.timeout(1000) });`;
-    expect(await verdicts('require-timeout', text)).toEqual(['holds']);
+      export const read = () => fetch(new Refusal().describe(), { signal: AbortSignal.timeout(1000) });`;
+    expect(await verdicts('require-timeout', text)).toContain('holds');
+  });
+
+  test('keeps the type of its field if one construction passes nothing', async () => {
+    const text = `import axios from 'axios';
+      class Api { read() { return axios.get('https://wallets.acme.dev'); } }
+      class Wallet {
+        private api: Api;
+        constructor(options) { this.api = options.api; }
+        async read() { for (;;) { try { return await this.api.read(); } catch {} } }
+      }
+      ${times(9, (n) => `export const open${n} = (options) => new Wallet({ ...options });`)}
+      export const empty = () => new Wallet({});`;
+    expect(await verdicts('require-retry-limit', text, 'service.ts')).toEqual(['breaks']);
   });
 });
 

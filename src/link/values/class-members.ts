@@ -116,9 +116,9 @@ function fieldValue(program: Program, instance: InstanceValue, facts: ClassFacts
       ? (passedByConstructions(program, instance, facts, field) ?? passedBySubclasses(program, instance, facts, field))
       : undefined;
   if (client !== undefined) return client;
-  const useful = known.filter((option) => option.is !== 'undefined' && !(option.is === 'constant' && option.value === null));
+  const useful = known.filter((option) => !isNothing(option));
   const value = useful.length > 0 ? choose(useful, isInitialiserFallback(field, useful)) : undefined;
-  if (value !== undefined && !possibleValuesOf(value).every(isDefinedElsewhere)) return value;
+  if (value !== undefined && !possibleValuesOf(value).every((one) => isDefinedElsewhere(one) || isNothing(one))) return value;
   return (field.type && typedValue(program, instance.unit, field.type)) ?? value ?? known[0] ?? unknown(`${field.name} is never set here`);
 }
 
@@ -136,6 +136,10 @@ function isInitialiserFallback({ initialiser }: FieldFacts, assigned: readonly A
 function isOverwrittenInConstructor({ unit }: InstanceValue, { constructor_ }: ClassFacts, { writes }: FieldFacts): boolean {
   const body = unit.function(constructor_)?.body;
   return writes.length > 0 && body?.some((node) => node.kind === 'write' && writes.some(({ value }) => value === node.value)) === true;
+}
+
+function isNothing(value: Abstract): boolean {
+  return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }
 
 function isDefinedElsewhere(value: Abstract): boolean {
