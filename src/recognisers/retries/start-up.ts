@@ -104,8 +104,7 @@ function runsWhereWritten(unit: FileUnit, { form, location }: RetryConstruct): b
 function searchPhase(search: (seen: Map<string, Phase>) => Phase): Phase {
   const seen = new Map<string, Phase>();
   const phase = search(seen);
-  if (phase !== 'later') exceeds(seen.size, 'retryPaths.transitiveCallers');
-  return phase;
+  return phase !== 'later' && exceeds(seen.size, 'retryPaths.transitiveCallers') ? 'unknown' : phase;
 }
 
 /** Follows the triggers up to a start-up root. If they decide nothing, a name like `bootstrap` counts as start-up. */
