@@ -58,7 +58,8 @@ export function mayWriteOption(program: Program, unit: FileUnit, { keys, groups 
 }
 
 function into(program: Program, { written, open }: OptionLookupResult, step: string): OptionLookupResult {
-  const parts = written.flatMap((one) => evaluateAssumingDefaults(program, one).map((value) => memberOf(program, value, step, 0)));
+  const search: Search = { name: step, objects: new Map() };
+  const parts = written.flatMap((one) => evaluateAssumingDefaults(program, one).map((value) => memberOf(program, value, search, 0)));
   return { written: parts.flatMap((part) => part.written), open: open || parts.some((part) => part.open) };
 }
 
@@ -104,20 +105,27 @@ export function mayComeFromEnvironment({ value }: WrittenOptionValue): boolean {
   return possibleValuesOf(value).some((one) => one.is === 'environment');
 }
 
-function memberOf(program: Program, value: Abstract, name: string, depth: number): OptionLookupResult {
+/** The search for one key. It remembers each object's result, since `this.options = { ...this.options, page }` leads back to itself. */
+interface Search {
+  readonly name: string;
+  readonly objects: Map<Ref, { readonly depth: number; readonly result: OptionLookupResult }>;
+}
+
+function memberOf(program: Program, value: Abstract, search: Search, depth: number): OptionLookupResult {
+  const { name } = search;
   if (depth > limits.retries.optionSources) return unseen;
   if (value.is === 'single' && value.path.split('.')[0] !== name) return nothing;
   switch (value.is) {
     case 'object':
-      return objectMember(program, value.ref, name, depth);
+      return rememberedMember(program, value.ref, search, depth);
     case 'merged':
       return firstSuccessfulLookup(
         [...value.parts]
           .reverse()
-          .map((part) => () => joint(valuesAssumingDefaults(part).map((one) => memberOf(program, one, name, depth + 1)))),
+          .map((part) => () => joint(valuesAssumingDefaults(part).map((one) => memberOf(program, one, search, depth + 1)))),
       );
     case 'choice':
-      return joint(valuesAssumingDefaults(value).map((one) => memberOf(program, one, name, depth + 1)));
+      return joint(valuesAssumingDefaults(value).map((one) => memberOf(program, one, search, depth + 1)));
     case 'single':
     case 'instance':
     case 'class':
@@ -126,23 +134,23 @@ function memberOf(program: Program, value: Abstract, name: string, depth: number
     case 'library':
       return value.creation === undefined
         ? nothing
-        : joint(valuesAssumingDefaults(creationOptions(program, value.creation)).map((one) => memberOf(program, one, name, depth + 1)));
+        : joint(valuesAssumingDefaults(creationOptions(program, value.creation)).map((one) => memberOf(program, one, search, depth + 1)));
     case 'parameter':
-      return isLeftOutByCallers(program, value, (given) => mayHold(program, given, name, depth)) ? nothing : unseen;
+      return isLeftOutByCallers(program, value, (given) => mayHold(program, given, search, depth)) ? nothing : unseen;
     default:
       return isUnresolvedValue(value) ? unseen : nothing;
   }
 }
 
-function mayHold(program: Program, given: Abstract, name: string, depth: number): boolean {
+function mayHold(program: Program, given: Abstract, search: Search, depth: number): boolean {
   const { written: found, open } = joint(
-    valuesAssumingDefaults(given).map((one) => memberOf(program, one, name, depth + limits.retries.optionCallerCost)),
+    valuesAssumingDefaults(given).map((one) => memberOf(program, one, search, depth + limits.retries.optionCallerCost)),
   );
   return open || found.length > 0;
 }
 
 function joint(parts: readonly OptionLookupResult[]): OptionLookupResult {
-  return { written: parts.flatMap(({ written }) => written), open: parts.some(({ open }) => open) };
+  return { written: [...new Set(parts.flatMap(({ written }) => written))], open: parts.some(({ open }) => open) };
 }
 
 /** The first lookup that finds the option. The result is open if that lookup or an earlier one is. */
@@ -156,20 +164,31 @@ function firstSuccessfulLookup(parts: readonly (() => OptionLookupResult)[]): Op
   return { written: [], open };
 }
 
-function objectMember(program: Program, ref: Ref, name: string, depth: number): OptionLookupResult {
+function rememberedMember(program: Program, ref: Ref, search: Search, depth: number): OptionLookupResult {
+  const known = search.objects.get(ref);
+  if (known !== undefined && known.depth <= depth) return known.result;
+  search.objects.set(ref, { depth, result: unseen });
+  const result = objectMember(program, ref, search, depth);
+  search.objects.set(ref, { depth, result });
+  return result;
+}
+
+function objectMember(program: Program, ref: Ref, search: Search, depth: number): OptionLookupResult {
+  const { name } = search;
   const later = lastWriteTo(ref.unit, ref.id, name);
   if (later?.value !== undefined) return { written: [written(program, { ...ref, id: later.value }, later.span)], open: false };
   const value = ref.unit.value(ref.id);
   if (value?.kind === 'rest') {
     return value.except.includes(name)
       ? nothing
-      : joint(valuesAssumingDefaults(program.evaluate({ ...ref, id: value.of })).map((one) => memberOf(program, one, name, depth + 1)));
+      : joint(valuesAssumingDefaults(program.evaluate({ ...ref, id: value.of })).map((one) => memberOf(program, one, search, depth + 1)));
   }
   if (value?.kind !== 'object') return unseen;
-  return firstSuccessfulLookup([...membersAsWritten(value)].reverse().map((member) => () => heldBy(program, ref, member, name, depth)));
+  return firstSuccessfulLookup([...membersAsWritten(value)].reverse().map((member) => () => heldBy(program, ref, member, search, depth)));
 }
 
-function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, depth: number): OptionLookupResult {
+function heldBy(program: Program, ref: Ref, member: ObjectMember, search: Search, depth: number): OptionLookupResult {
+  const { name } = search;
   switch (member.kind) {
     case 'property':
       return member.key === name ? { written: [written(program, { ...ref, id: member.value }, member.span)], open: false } : nothing;
@@ -183,7 +202,7 @@ function heldBy(program: Program, ref: Ref, member: ObjectMember, name: string, 
     }
     case 'spread':
       return joint(
-        valuesAssumingDefaults(program.evaluate({ ...ref, id: member.value })).map((one) => memberOf(program, one, name, depth + 1)),
+        valuesAssumingDefaults(program.evaluate({ ...ref, id: member.value })).map((one) => memberOf(program, one, search, depth + 1)),
       );
   }
 }

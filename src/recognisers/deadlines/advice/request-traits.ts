@@ -79,17 +79,18 @@ export function dynamicAddressIn(program: Program, { unit, call, frame }: CallRe
   return urls.some((url) => constantParts(program, url).some((text) => text !== '')) ? [] : urls;
 }
 
-/** The properties of an object and of the objects in it, also through `JSON.stringify(…)`. */
-function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0): readonly Option[] {
+/** The properties of an object and of the objects in it, also through `JSON.stringify(…)`. `spreadAt` has the depth of each that is listed. */
+function flattenProperties(program: Program, ref: Ref, prefix = '', depth = 0, spreadAt = new Map<Ref, number>()): readonly Option[] {
   if (depth >= limits.deadlines.spreadDepth) return [];
   const call = ref.unit.callOf(ref.id);
   const serialised = ref.unit.callName(call) === 'stringify' ? argumentId(call, 0) : undefined;
   return possibleValuesOf(program.evaluate({ ...ref, id: serialised ?? ref.id })).flatMap((object) => {
-    if (object.is !== 'object') return [];
+    if (object.is !== 'object' || (spreadAt.get(object.ref) ?? Infinity) <= depth) return [];
+    spreadAt.set(object.ref, depth);
     return literalMembers(object.ref.unit, object.ref.id).flatMap((member): readonly Option[] => {
       if (member.kind !== 'property' && member.kind !== 'spread') return [];
       const value = { ...object.ref, id: member.value };
-      if (member.kind === 'spread') return flattenProperties(program, value, prefix, depth + 1);
+      if (member.kind === 'spread') return flattenProperties(program, value, prefix, depth + 1, spreadAt);
       const path = prefix + member.key;
       return [{ path, value }, ...(prefix === '' ? flattenProperties(program, value, `${path}.`, depth + 1) : [])];
     });
