@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { LIMITS } from '../../src/discover/limits.ts';
 import { Effort } from '../../src/link/query/effort.ts';
+import { commitAll, git, write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -58,6 +59,13 @@ describe.each([
     expect((await fallacies(root, 'check', 'b.ts', '--fail-on-empty')).code).toBe(2);
     expect((await fallacies(root, 'check', 'b.ts')).code).toBe(0);
     expect((await fallacies(repository({ 'b.ts': text }), 'review', '--format', 'brief', '--fail-on-empty')).code).toBe(2);
+  });
+
+  it('does not count for --fail-on-empty as the only staged file', async () => {
+    const root = commitAll(scratch({ 'a.ts': CLEAN }));
+    write(root, 'b.ts', text);
+    git(root, 'add', 'b.ts');
+    expect((await fallacies(root, 'check', '--staged-only', '--fail-on-empty')).code).toBe(2);
   });
 
   it('does not matter where it would not be judged', async () => {
