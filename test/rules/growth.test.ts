@@ -152,3 +152,60 @@ test('an optional dispatcher is not judged by the other path if that has a globa
     export const read = () => fetch('https://pages.acme.dev', { dispatcher: proxy ? new ProxyAgent(proxy) : undefined });`;
   expect(await verdicts('require-timeout', text)).toEqual(['unknown']);
 });
+
+test.each([6, 40])('a request builder with %i setters keeps its finding', async (count) => {
+  const text = `import axios from 'axios';
+    export class Search {
+      options = { baseURL: 'https://search.acme.dev' };
+      ${times(count, (n) => `by${n}(value) { this.options = { ...this.options, key${n}: value }; return this; }`)}
+      send() { return axios.get('/items', this.options); }
+    }`;
+  expect(await verdicts('require-timeout', text)).toEqual(['breaks']);
+});
+
+describe('a helper that may leave the timeout out', () => {
+  test.each([
+    ['const LIMIT = 5000;', 'holds'],
+    ['const LIMIT = 0;', 'breaks'],
+  ])('with %s: %s', async (limit, verdict) => {
+    const text = `import axios from 'axios'; ${limit}
+      function optionsFor(url) { if (LIMIT <= 0) return { url }; return { url, timeout: LIMIT }; }
+      export const read = () => axios(optionsFor('https://wallets.acme.dev'));`;
+    expect(await verdicts('require-timeout', text)).toEqual([verdict]);
+  });
+
+  test.each([
+    ['this.timeout', 'unknown'],
+    ['0', 'breaks'],
+  ])('and is given %s: %s', async (given, verdict) => {
+    const text = `function signalFor(ms) { if (!ms) return undefined; return AbortSignal.timeout(ms); }
+      export class Api {
+        timeout = 0;
+        constructor(options) { Object.assign(this, options); }
+        read() { return fetch('https://wallets.acme.dev', { signal: signalFor(${given}) }); }
+      }`;
+    expect(await verdicts('require-timeout', text)).toEqual([verdict]);
+  });
+});
+
+test('a retry that a setting turns on keeps its finding', async () => {
+  const text = `const settings = { retry: false }; Object.assign(settings, JSON.parse(process.env.SETTINGS));
+    async function fetchWithRetry(url, options) {
+      for (let attempt = 0; ; attempt++) { try { return await fetch(url, options); } catch (error) { if (attempt >= 3) throw error; } }
+    }
+    function request(path, init) { return settings.retry ? fetchWithRetry('https://pay.acme.dev' + path, init) : fetch(path, init); }
+    export const createPayment = (body) => request('/payments', { method: 'POST', body });`;
+  expect(await verdicts('require-idempotency-key', text)).toContain('breaks');
+});
+
+test('a retry whose route is its 31st caller is not taken for start-up code', async () => {
+  const text = `import express from 'express';
+    async function meter() {
+      for (;;) { try { return await fetch('https://meters.acme.dev'); } catch { await new Promise((done) => setTimeout(done, 1000)); } }
+    }
+    await meter();
+    ${times(30, (n) => `export function floor${n}() { return meter(); }`)}
+    function total() { return meter(); }
+    express().get('/total', async (req, res) => res.json(await total()));`;
+  expect(await verdicts('require-retry-limit', text)).toEqual(['breaks']);
+});
