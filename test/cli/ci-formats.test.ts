@@ -35,7 +35,7 @@ describe('--format github', () => {
       finding('require-timeout', at('b.ts', 1), { severity: 'medium' }),
     ];
     const { stdout } = await runCli(['check', '--format', 'github'], { analysis: analysis({ findings }) });
-    expect(stdout.match(/^::[^,]*/gm)).toEqual(['::warning file=b.ts', '::notice file=a%2Cb%3Ac.ts']);
+    expect(stdout.match(/^::[^,]*/gm)).toEqual(['::error file=b.ts', '::notice file=a%2Cb%3Ac.ts']);
     expect(stdout).toContain(String.raw`100%250A\n::error::x`);
   });
 });

@@ -66,11 +66,11 @@ describe('Fix first', () => {
     );
   });
 
-  it('opens the CI summary, which has one row for each cause', async () => {
+  it('follows the verdict in the CI summary, which has one row for each cause', async () => {
     const root = project(files);
     await output(root, '--summary-file', 'summary.md');
     const summary = readFileSync(join(root, 'summary.md'), 'utf8');
-    expect(summary).toMatch(/^## fallacies\n\n\*\*Fix first\*\*\n\n1\. `src\/pay.js:/);
+    expect(summary).toMatch(/^## fallacies\n\n\*\*Failed:.+\n\n(?:- .+\n)+\n\*\*Fix first\*\*\n\n1\. `src\/pay.js:/);
     expect(summary.match(/^\|.*require-fencing.*/gm)).toEqual([expect.stringContaining('`src/note3.js:2`')]);
   });
 

@@ -54,7 +54,7 @@ describe('grouping by fix', () => {
     expect(text.match(/^ {2}> /gm)).toHaveLength(3);
     expect(text).toMatch(/^src\/a.ts:2:3 {2}\w+ {2}require-jitter\n.+jitter/m);
     expect(text).toMatch(/^src\/a.ts:2:3 {2}low {2}require-backoff\n.+2 s.*\n {2}why .+\n {2}fix /m);
-    expect(text).toContain('Details: fallacies explain require-jitter');
+    expect(text).toContain('Details: npx --no-install fallacies explain require-jitter');
     expect(text).toContain('  also src/b.ts:4:29\n');
   });
 });
@@ -71,7 +71,8 @@ describe('wrapping', () => {
 
   it.each(['check --long', 'explain --file src/a.ts', 'explain --finding src/a.ts:2'])('fits %s to the terminal', async (command) => {
     const text = await output(command.split(' '), files, narrow);
-    expect(widest(text)).toBeLessThanOrEqual(50);
+    // What is meant to be copied stays on one line.
+    expect(widest(text.replace(/^.*(?:npx --no-install|fallacies-ignore).*$/gm, ''))).toBeLessThanOrEqual(50);
     expect(text.replace(/\s+/g, ' ')).toMatch(/waits a fixed 2 s .+ up to a cap/);
   });
 

@@ -54,7 +54,7 @@ describe('hotspots', () => {
     const root = project();
     const { stdout } = await fallacies(root, 'check', '--show', 'hotspots');
     const [, id = ''] = /^ {2}id (\w+)$/m.exec(stdout) ?? [];
-    const [, command = ''] = /run: fallacies (.+)/.exec(stdout) ?? [];
+    const [, command = ''] = /run: npx --no-install fallacies (.+)/.exec(stdout) ?? [];
     expect(await fallacies(root, ...command.replace('ID', id).split(' '), '--by', 'platform')).toMatchObject({ code: 0 });
     expect(await listed(root)).toEqual([]);
   });
@@ -171,6 +171,6 @@ describe('check with nothing to report', () => {
     [['load.js'], undefined],
   ])('given %j points to explain for %s', async (args, file) => {
     const { stdout } = await fallacies(`${scratch(files)}/src`, 'check', ...args);
-    expect(/recognised: fallacies explain (.*)/.exec(stdout)?.[1]).toBe(file);
+    expect(/recognised: npx --no-install fallacies explain (.*)/.exec(stdout)?.[1]).toBe(file);
   });
 });

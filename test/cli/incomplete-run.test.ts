@@ -45,7 +45,8 @@ describe.each([
     const summary = path.join(scratch({}), 'summary.md');
     const { stdout } = await fallacies(root, 'check', '--format', 'github', '--summary-file', summary);
     expect(stdout).toContain(`::warning title=fallacies/incomplete::${MISSING}%0Ab.ts\n`);
-    expect(lastLine(stdout)).toBe(MISSING);
+    expect(lastLine(stdout)).toBe(INCOMPLETE);
+    expect(readFileSync(summary, 'utf8')).toContain(INCOMPLETE.replace('Incomplete:', '**$&**'));
     expect(lastLine(readFileSync(summary, 'utf8'))).toBe(`**${MISSING}**`);
 
     const report = await checkJson(root);

@@ -8,7 +8,7 @@ it('annotates a critical risk before lesser findings, and a draft after them', a
   });
   await fallacies(root, 'answer', ...riskFlags('Draft'), '--severity', 'critical', '--proposed');
   await fallacies(root, 'answer', ...riskFlags('Charged twice'), '--severity', 'critical');
-  const { stdout } = await fallacies(root, 'check', '--show', 'risks', '--format', 'github');
+  const { stdout } = await fallacies(root, 'check', '--fail-on', 'high', '--show', 'risks', '--format', 'github');
   const lines = stdout.split('\n').filter((line) => line.startsWith('::'));
   expect(lines.filter((line) => line.startsWith('::warning')).map((line) => /title=fallacies\/([^:]+)/.exec(line)?.[1])).toEqual([
     'risks (critical)',

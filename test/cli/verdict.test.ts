@@ -15,6 +15,12 @@ const FREES = 'export async function free(store, id) { await store.delete(`lock/
 const LOW = JSON.stringify({ rules: { 'require-timeout': { maxSeverity: 'low' } } });
 const project = (files: Record<string, string>) => scratch({ 'package.json': '{}', ...files });
 const BOTH = { 'a.js': READ, 'b.js': INSECURE };
+const WITHOUT_COMMANDS = [
+  'Failed: 1 finding of medium severity or higher fails the run.',
+  'Fix it as advised.',
+  'If it is wrong or harmless, put this comment above its line, with your reason:',
+  '// fallacies-ignore-next-line no-insecure-transport -- REASON',
+];
 
 async function ending(root: string, ...argv: string[]) {
   const { code, stdout } = await fallacies(root, ...argv);
@@ -35,14 +41,21 @@ describe('the last lines of check', () => {
       code: 1,
       lines: [
         'Failed: 2 findings of medium severity or higher fail the run.',
-        '`fallacies fix` can close 1 of them. Preview the edits with --dry-run.',
-        expect.stringMatching(/^`fallacies baseline` accepts any that are left/),
+        'Fix them as advised. This closes up to 1 finding. Preview the edits with --dry-run:',
+        'npx --no-install fallacies fix a.js',
+        'If one is wrong or harmless, put such a comment for its rule above its line, with your reason:',
+        '// fallacies-ignore-next-line require-timeout -- REASON',
+        '// fallacies-ignore-next-line no-insecure-transport -- REASON',
+        'Or accept all current findings, so that only new ones fail, and commit the file that this writes:',
+        'npx --no-install fallacies baseline',
       ],
     });
-    expect(await ending(root, 'fix')).toEqual({
-      code: 1,
-      lines: ['Failed: 1 finding of medium severity or higher is left.', expect.stringMatching(/^`fallacies baseline` accepts it/)],
-    });
+    const { code, lines } = await ending(root, 'fix');
+    expect([code, lines[0], lines.at(-1)]).toEqual([
+      1,
+      'Failed: 1 finding of medium severity or higher is left.',
+      'npx --no-install fallacies baseline',
+    ]);
     await fallacies(root, 'baseline');
     expect(await ending(root, 'check')).toEqual({ code: 0, lines: ['Passed: no new finding of medium severity or higher was found.'] });
     expect((await ending(root, 'fix')).lines[1]).toContain('reads no baseline');
@@ -50,34 +63,34 @@ describe('the last lines of check', () => {
 
   it('count only the edits of findings that fail the run', async () => {
     const { lines } = await ending(project({ ...BOTH, 'fallacies.config.json': LOW }), 'check');
-    expect(lines).toEqual([expect.stringContaining('1 finding of'), expect.stringContaining('fallacies baseline')]);
+    expect(lines.slice(0, 2)).toEqual([expect.stringContaining('1 finding of'), 'Fix it as advised.']);
   });
 
-  it('offer no baseline beside one, or with --new-since', async () => {
+  it('offer no first baseline with --new-since, and none with --no-baseline', async () => {
     const root = commitAll(project({ 'a.js': READ }));
     expect((await ending(root, 'check', '--new-since', 'HEAD')).lines).toEqual([expect.stringContaining('Passed: no new finding')]);
     write(root, 'b.js', INSECURE);
-    expect(await ending(root, 'check', '--new-since', 'HEAD')).toEqual({ code: 1, lines: [expect.stringContaining('Failed: 1 finding')] });
+    expect(await ending(root, 'check', '--new-since', 'HEAD')).toEqual({ code: 1, lines: WITHOUT_COMMANDS });
     await fallacies(root, 'baseline');
     const { code, lines } = await ending(root, 'check', '--no-baseline');
     expect([code, lines.join().includes('fallacies baseline')]).toEqual([1, false]);
   });
 
-  it('offer no baseline for the change that is being checked', async () => {
+  it('offer no first baseline for the change that is being checked', async () => {
     const root = commitAll(project({ 'a.js': READ }));
     expect((await ending(root, 'check', '--changed', 'HEAD')).lines).toEqual([expect.stringContaining('found in the changed files')]);
     write(root, 'b.js', INSECURE);
-    expect(await ending(root, 'check', '--changed', 'HEAD')).toEqual({ code: 1, lines: [expect.stringContaining('Failed: 1 finding')] });
+    expect(await ending(root, 'check', '--changed', 'HEAD')).toEqual({ code: 1, lines: WITHOUT_COMMANDS });
   });
 
   it('keep fix to the paths of the run', async () => {
     const root = project({ 'a.js': READ, 'b.js': READ });
-    expect((await ending(root, 'check', 'a.js')).lines[1]).toContain('`fallacies fix a.js` can close it');
+    expect((await ending(root, 'check', 'a.js')).lines).toContain('npx --no-install fallacies fix a.js');
   });
 
   it('repeat the options that choose the findings', async () => {
     const { lines } = await ending(project(BOTH), 'check', '--preset', 'strict', '--context', 'server,tooling');
-    expect(lines.at(-1)).toContain('`fallacies baseline --preset strict --context server,tooling`');
+    expect(lines.at(-1)).toContain('fallacies baseline --preset strict --context server,tooling');
   });
 
   it.each<[Record<string, string>, string[]]>([
@@ -99,7 +112,7 @@ describe('the last lines of check', () => {
     const root = project(BOTH);
     expect((await fallacies(root, 'check', '-o', 'report.txt')).stdout).toBe('');
     expect(readFileSync(path.join(root, 'report.txt'), 'utf8')).toContain('\nFailed: ');
-    for (const flags of [['--quiet'], ['--format', 'compact'], ['--format', 'github']])
+    for (const flags of [['--quiet'], ['--format', 'compact'], ['--format', 'gitlab']])
       expect((await fallacies(root, 'check', ...flags)).stdout).not.toContain('Failed');
   });
 });

@@ -22,7 +22,7 @@ describe('the terminal report', () => {
       │                    ^^^^^^^^^^^^
   src/orders.ts:40:3  called here
 
-  Details: fallacies explain require-timeout
+  Details: npx --no-install fallacies explain require-timeout
 
 1 high in 1 file
 `);

@@ -138,6 +138,24 @@ export interface Finding extends Partial<MessageParts> {
   /** What goes wrong, in a short phrase: `a retry can repeat stripe.charges.create`. */
   readonly rankReason?: string;
   readonly suppression?: Suppression;
+  /** @internal Only `check --new-since` sets it, if the change leaves the finding's first line alone. */
+  readonly untouched?: Untouched;
+}
+
+/** @internal */
+export interface Untouched {
+  /** Why the finding is new, as a sentence. */
+  readonly reason: string;
+  /** The first changed line of each related place that has one, and then of the finding's own range. */
+  readonly changed: readonly ChangedLine[];
+}
+
+/** @internal */
+export interface ChangedLine {
+  readonly path: string;
+  readonly line: number;
+  /** The line itself is old, and follows lines that were removed. */
+  readonly removedAbove?: true;
 }
 
 /** Hashes by which a finding is recognised after its code was moved, renamed or edited. */

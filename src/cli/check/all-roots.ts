@@ -29,15 +29,15 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
     const inner = prefixes.filter((other) => other !== pathPrefix && other.startsWith(pathPrefix));
     const exclusions = inner.map((other) => `!${other.slice(pathPrefix.length)}`);
     const cwd = path.resolve(outermost, pathPrefix);
-    const code = await runCheck(exclusions, { ...options, pathPrefix, onIncomplete }, { ...session, io: { ...io, cwd } }).catch(
-      async (error: unknown): Promise<ExitCode> => {
-        if (!(error instanceof InputError)) throw error;
-        await io.stderr.write(
-          `fallacies: ./${visible(pathPrefix)} was not checked: ${error.message.split('\n').map(visible).join('\n')}\n`,
-        );
-        return 2;
-      },
-    );
+    const code = await runCheck(
+      exclusions,
+      { ...options, pathPrefix, startedIn: io.cwd, onIncomplete },
+      { ...session, io: { ...io, cwd } },
+    ).catch(async (error: unknown): Promise<ExitCode> => {
+      if (!(error instanceof InputError)) throw error;
+      await io.stderr.write(`fallacies: ./${visible(pathPrefix)} was not checked: ${error.message.split('\n').map(visible).join('\n')}\n`);
+      return 2;
+    });
     if (code > highest) highest = code;
     if (code > 0) failed.push(`./${visible(pathPrefix)}`);
   }

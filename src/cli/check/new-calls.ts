@@ -28,7 +28,8 @@ export async function redundantCalls(
   return new Set(calls.filter((call) => !added.has(call) || !clients.some((client) => isAboutClientOf(call, client))));
 }
 
-function isCall({ rule, messageId }: Finding): boolean {
+/** Whether the finding is at a call on a client without a timeout. */
+export function isCall({ rule, messageId }: Finding): boolean {
   return rule === 'require-timeout' && messageId === 'callOnClient';
 }
 

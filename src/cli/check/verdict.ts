@@ -1,10 +1,12 @@
+import path from 'node:path';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { relative } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
-import { toVerdict } from '../../report/index.ts';
-import { wantsColours } from '../colours.ts';
-import { hasBaselineFile, selectionFlags } from '../outcome.ts';
+import type { Outcome, WaysOut } from '../../report/index.ts';
 import type { Session } from '../session.ts';
-import { terminalWidth } from '../terminal-width.ts';
 import { failing, failsStrictInput } from '../threshold.ts';
+import { commandsFor, hasBaselineFile } from '../ways-out.ts';
+import { isCall } from './new-calls.ts';
 import type { CheckOptions } from './run-check.ts';
 import { faultyComments } from './strict-suppressions.ts';
 
@@ -15,40 +17,58 @@ interface Run extends Pick<Session, 'io' | 'config'> {
   readonly judgedNothing: boolean;
 }
 
-/** The last lines of a check. Empty for the formats that programs read. */
-export function verdictOf(analysis: Analysis, options: CheckOptions, { io, config, root, given, judgedNothing }: Run): string {
-  const { format, quiet, failOn, failOnEmpty, strictInput, newSince, baseline, output, pathPrefix = '' } = options;
-  if (format !== 'terminal' || quiet) return '';
-  const findings = failing(analysis.findings, failOn);
+/** Whether a check fails, and how to make it pass. */
+export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): Outcome {
+  const { failOn, failOnEmpty, strictInput, newSince, baseline } = options;
+  const { root, judgedNothing } = run;
   const otherFailures = [
     ...(judgedNothing && failOnEmpty ? ['no file was judged, which --fail-on-empty forbids'] : []),
     ...(failsStrictInput(analysis, strictInput) ? ['some input could not be read in full, which strict input forbids'] : []),
     ...(faultyComments(analysis, options).length > 0 ? ['some ignore comments are faulty, which --strict-suppressions forbids'] : []),
   ];
   const isOfChanges = options.changed !== undefined || options.stagedOnly === true;
-  // A baseline would accept the very change that is being checked.
-  const isOfNewCode = isOfChanges || newSince !== undefined || options.staged === true || options.stdin === true;
-  // `fix` cannot reach text that is not on disk.
-  const editable = options.stdin ? [] : findings;
-  const outcome = {
+  const isFiltered = newSince !== undefined || (baseline && hasBaselineFile(root));
+  return {
     failOn,
-    failing: findings,
+    failing: failing(analysis.findings, failOn),
     otherFailures,
     judgedNothing,
     incomplete: analysis.notCheckedInFull?.length,
-    isFiltered: newSince !== undefined || (baseline && hasBaselineFile(root)),
+    isFiltered,
     isOfChanges,
-    edits: {
-      safe: editable.filter(({ suggestion }) => suggestion).length,
-      unsafe: editable.filter(({ unsafeSuggestion }) => unsafeSuggestion).length,
-    },
-    flags: selectionFlags(options, config, io.cwd),
-    paths: pathPrefix === '' && given.join() !== '.' ? given : [],
-    directory: pathPrefix,
-    offersBaseline: !isOfNewCode && !hasBaselineFile(root),
+    // No other command can reach text that is not on disk.
+    waysOut: options.stdin ? (): WaysOut => ({}) : waysOutOf(options, run, isFiltered || isOfChanges),
   };
-  return toVerdict(outcome, {
-    colours: output === undefined && wantsColours(io),
-    width: output === undefined ? terminalWidth(io) : undefined,
-  });
+}
+
+function waysOutOf(options: CheckOptions, run: Run, isFiltered: boolean): Outcome['waysOut'] {
+  const { baseline, newSince, staged = false, startedIn: cwd = run.io.cwd } = options;
+  const { root, config } = run;
+  const commands = commandsFor({ root, cwd, given: typedPaths(options, run), config, options, isFiltered });
+  // A team that gates on changes alone has no use for a first baseline.
+  const offersBaseline = baseline && (hasBaselineFile(root) || !(isFiltered || staged));
+  const isOnlyOfComparison = (finding: Finding): boolean => newSince !== undefined && isCall(finding);
+  return (findings) => {
+    const reachable = findings.filter((finding) => !isOnlyOfComparison(finding));
+    return {
+      fix: commands.fix({
+        safe: reachable.filter(({ suggestion }) => suggestion),
+        unsafe: reachable.filter(({ unsafeSuggestion }) => unsafeSuggestion),
+      }),
+      baseline: offersBaseline && reachable.length === findings.length ? commands.baseline(findings) : undefined,
+      needsStaging: staged,
+    };
+  };
+}
+
+/** With `--all-roots`, each root is checked from its own directory, and is given the roots inside it as exclusions. */
+function typedPaths({ startedIn }: CheckOptions, { root, given }: Run): readonly string[] {
+  if (startedIn === undefined) return given;
+  const typed = (name: string): string => relative(startedIn, path.join(root, name)) || '.';
+  return [typed(''), ...given.map((exclusion) => `!${typed(exclusion.slice(1))}`)];
+}
+
+/** For CI, whose reader does not know where the run started. `directory` is that path from the git root. */
+export function fromDirectory(outcome: Outcome, directory: string): Outcome {
+  return { ...outcome, waysOut: (findings) => ({ ...outcome.waysOut(findings), directory }) };
 }

@@ -4,13 +4,13 @@ import { Workspace } from '../../engine/workspace.ts';
 import { toVerdict, toWarnings, wrap, type Outcome } from '../../report/index.ts';
 import { wantsColours } from '../colours.ts';
 import type { ExitCode } from '../io.ts';
-import { hasBaselineFile, selectionFlags } from '../outcome.ts';
 import { progressTo } from '../progress.ts';
 import { parseRuleIds } from '../rule-info.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { failing, type Threshold } from '../threshold.ts';
+import { commandsFor, hasBaselineFile } from '../ways-out.ts';
 import { describeFixes, describeIncomplete, describeScope, describeUnchecked, diffOf } from './output.ts';
 import { needingUnsafe, planFixes, type Results, type Texts } from './plan-fixes.ts';
 import { SourceFiles } from './source-files.ts';
@@ -53,14 +53,15 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
   const left = failing(plan.after.findings, options.failOn);
+  const commands = commandsFor({ root, cwd: io.cwd, given, config, options, isFiltered: false });
   const outcome: Outcome = {
     failOn: options.failOn,
     failing: left,
     incomplete: plan.after.notCheckedInFull?.length,
-    edits: { safe: 0, unsafe: needingUnsafe(plan).filter((finding) => left.includes(finding)).length },
-    flags: selectionFlags(options, config, io.cwd),
-    paths: given,
-    offersBaseline: !hasBaselineFile(root),
+    waysOut: (findings) => ({
+      fix: commands.fix({ safe: [], unsafe: needingUnsafe(plan).filter((finding) => findings.includes(finding)) }),
+      ...(hasBaselineFile(root) ? { check: commands.check() } : { baseline: commands.baseline(findings) }),
+    }),
     left: dryRun ? 'would be left' : 'left',
   };
   await io.stdout.write(toVerdict(outcome, { colours: wantsColours(io), width: terminalWidth(io) }));

@@ -2,6 +2,7 @@
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Entry, FindingDetails } from './entries.ts';
+import { whyNew } from './untouched.ts';
 
 const PLACE = '{place}';
 
@@ -36,6 +37,17 @@ export function mergedFaultsOf({ findings }: Entry): readonly string[] {
     const places = same.length === findings.length ? [] : [`This concerns ${listOf(same, shortNames(findings))}.`];
     return [same[0].what, fix, ...places].join(' ');
   });
+}
+
+/** Why those findings are new whose lines the change leaves alone. */
+export function whyNewOf({ findings }: Entry): readonly string[] {
+  const all = findings.flatMap((finding) => {
+    const text = whyNew(finding);
+    return text === undefined ? [] : { text, path: finding.location.path, line: finding.location.start.line };
+  });
+  return [...groupBy(all, ({ text }) => text)].map(([text, same]) =>
+    same.length === findings.length ? text : `${text} This concerns ${listOf(same, shortNames(findings))}.`,
+  );
 }
 
 /** `orders.ts:12, 40 and mail.ts:7`. */

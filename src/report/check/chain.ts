@@ -3,6 +3,7 @@ import { codeFrame } from './code-frame.ts';
 import { messageLines } from './message-lines.ts';
 import { colourOf, createPalette } from '../palette.ts';
 import type { TerminalOptions } from './terminal.ts';
+import { LAUNCHER } from './terminal-text.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
 
@@ -28,7 +29,7 @@ export function toChain(finding: Finding, { colours, source, width }: Pick<Termi
     ]),
     '',
     palette.dim(`fingerprint ${fingerprint}`),
-    palette.dim(`Details: fallacies explain ${rule}`),
+    palette.dim(`Details: ${LAUNCHER} explain ${rule}`),
     '',
   ].join('\n');
 }

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf } from './entries.ts';
 import { fixFirst } from './fix-first.ts';
@@ -10,16 +11,19 @@ import { placeLabel, placeMessage } from './new-places.ts';
 import { printedId } from '../review/phrases.ts';
 import { withCodeSpans } from '../review/prose.ts';
 import { summaryLine } from './summary-line.ts';
+import { whyNew } from './untouched.ts';
+import { verdictOf, type Outcome } from './verdict.ts';
 
 /** GitHub rejects a summary above 1 MiB. */
 const MAX_ROWS = 100;
 const MAX_CALLERS = 10;
 
-/** What to fix first, the totals, the causes, the risks and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
-export function toJobSummary(report: CheckReport, { complete = false }: { readonly complete?: boolean } = {}): string {
+/** The verdict, what to fix first, the totals, the causes, the risks and the warnings of a check, as Markdown. Cut to fit a CI job's page unless `complete`. */
+export function toJobSummary(report: CheckReport, outcome: Outcome, { complete = false }: { readonly complete?: boolean } = {}): string {
   const [maxRows, maxCallers] = complete ? [Infinity, Infinity] : [MAX_ROWS, MAX_CALLERS];
   const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
   const blocks = [
+    ...verdictBlocks(outcome),
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
@@ -33,6 +37,12 @@ export function toJobSummary(report: CheckReport, { complete = false }: { readon
   return `${section('## fallacies', ...blocks)}\n`;
 }
 
+function verdictBlocks(outcome: Outcome): readonly string[] {
+  const { word, clause, steps } = verdictOf(outcome);
+  const items = steps.map((step) => `- ${[withCode(step.text), ...step.code.map(code)].join('<br>')}`);
+  return [`**${word}:** ${text(clause)}.`, items.join('\n')];
+}
+
 function fixFirstList(report: CheckReport): readonly string[] {
   const items = fixFirst(report).map(
     ({ finding, reason }, index) => `${index + 1}. ${placeOf(finding)} ${text(`${finding.rule}: ${reason}`)}`,
@@ -40,18 +50,29 @@ function fixFirstList(report: CheckReport): readonly string[] {
   return items.length === 0 ? [] : ['**Fix first**', items.join('\n')];
 }
 
-/** One row for each cause, worst first. */
+/** One row for the findings of a cause that have the same advice, worst first. */
 function causeRows(report: CheckReport, maxCallers: number): readonly (readonly string[])[] {
   return report.causes
-    .map((cause) => findingsOf(cause, report).toSorted(byRank))
-    .flatMap(([worst, ...others]) => (worst ? [{ worst, others }] : []))
+    .flatMap((cause) => [...groupBy(findingsOf(cause, report).toSorted(byRank), adviceOf).values()])
+    .map(([worst, ...others]) => ({ worst, others }))
     .sort((a, b) => byRank(a.worst, b.worst))
     .map(({ worst, others }) => [
       worst.severity,
       placeOf(worst),
       text(worst.rule),
-      messageLines(worst).map(withCode).join('<br>') + sameCause(others, worst, maxCallers),
+      linesOf(worst).map(withCode).join('<br>') + sameCause(others, worst, maxCallers),
     ]);
+}
+
+function adviceOf(finding: Finding): string {
+  const { fix = finding.message, notes = [] } = finding;
+  return [fix, ...notes, whyNew(finding)].join('\n');
+}
+
+function linesOf(finding: Finding): readonly string[] {
+  const [headline = '', ...advice] = messageLines(finding);
+  const news = whyNew(finding);
+  return [headline, ...(news === undefined ? [] : [`New: ${news}`]), ...advice];
 }
 
 function withCode(line: string): string {

@@ -17,10 +17,10 @@ export function placeLabel({ reopened }: BranchPlace): 'new' | 'reopened' {
   return reopened ? 'reopened' : 'new';
 }
 
-export function howToAnswer({ changed }: BranchPlace, id: string): string {
+export function howToAnswer({ changed }: BranchPlace, id: string, launcher: string): string {
   return changed
-    ? `If its answer still holds, run: fallacies answer ${id} --rechecked`
-    : `If it is fine, run: fallacies answer ${id} --dismiss "why"`;
+    ? `If its answer still holds, run: ${launcher} answer ${id} --rechecked`
+    : `If it is fine, run: ${launcher} answer ${id} --dismiss "why"`;
 }
 
 export function placeLines(place: BranchPlace, palette: Palette): readonly string[] {
@@ -31,7 +31,12 @@ export function placeLines(place: BranchPlace, palette: Palette): readonly strin
   ];
 }
 
-export function placeBlocks(places: readonly BranchPlace[], palette: Palette, width: number | undefined): readonly string[] {
+export function placeBlocks(
+  places: readonly BranchPlace[],
+  palette: Palette,
+  width: number | undefined,
+  launcher: string,
+): readonly string[] {
   if (places.length === 0) return [];
   const blocks = places.map((place) =>
     placeLines(place, palette)
@@ -39,7 +44,7 @@ export function placeBlocks(places: readonly BranchPlace[], palette: Palette, wi
       .join('\n'),
   );
   const labels = [...new Set(places.map(placeLabel))].sort().join(' or ');
-  const advice = [...new Set(places.map((place) => howToAnswer(place, 'ID')))].sort().join('\n');
+  const advice = [...new Set(places.map((place) => howToAnswer(place, 'ID', launcher)))].sort().join('\n');
   return [
     ...blocks,
     `A ${labels} hotspot is code for a person to judge, and does not fail the run. ${advice}`

@@ -7,12 +7,13 @@ export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
   function relocate<T extends { readonly location: Location }>(item: T): T {
     return { ...item, location: { ...item.location, path: prefix + item.location.path } };
   }
+  const prefixed = <T extends { readonly path: string }>(item: T): T => ({ ...item, path: prefix + item.path });
   const findings = report.findings.map((finding): Finding => ({
     ...relocate(finding),
     related: finding.related.map(relocate),
+    ...(finding.untouched && { untouched: { ...finding.untouched, changed: finding.untouched.changed.map(prefixed) } }),
     ...(finding.suppression && { suppression: relocate(finding.suppression) }),
   }));
-  const prefixed = <T extends { readonly path: string }>(item: T): T => ({ ...item, path: prefix + item.path });
   const reviewerRisks = report.reviewerRisks?.map((risk) => ({
     ...risk,
     places: risk.places.map(prefixed),

@@ -4,6 +4,9 @@ import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
 
+/** Starts the program where a project has installed it. */
+export const LAUNCHER = 'npx --no-install fallacies';
+
 export function placeOf({ location: { path, start } }: Pick<Finding, 'location'>): Place {
   return { path, line: start.line, column: start.column };
 }

@@ -11,7 +11,7 @@ import { printedId } from '../review/phrases.ts';
 import { summaryLine } from './summary-line.ts';
 import { terminalEntries, type EntryOptions } from './terminal-entries.ts';
 import { riskBlocks, riskLine } from './terminal-risks.ts';
-import { asArgument, listItem, placeOf, placeText } from './terminal-text.ts';
+import { asArgument, LAUNCHER, listItem, placeOf, placeText } from './terminal-text.ts';
 import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
 
@@ -31,7 +31,7 @@ export interface TerminalOptions extends EntryOptions {
 
 /** Findings for people: one block for each cure, unknown sites when asked for, what to fix first, and the totals. */
 export function toTerminal(report: CheckReport, options: TerminalOptions): string {
-  const { colours, quiet, width, openHotspots = [], onlyFile, silencePage } = options;
+  const { colours, quiet, width, openHotspots = [], onlyFile, silencePage, launcher = LAUNCHER } = options;
   const palette = createPalette(colours);
   const unknown = unknownLines(report.unknown);
   const { places = [] } = report;
@@ -47,20 +47,21 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   const blocks = [...terminalEntries(report, palette, options)];
   const isClean = blocks.length + openHotspots.length + places.length + unknown.length === 0;
   const unlisted = openHotspots.filter(({ fingerprint }) => !places.some(({ id }) => id === fingerprint));
-  if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, width));
+  if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, options));
   else {
     const groups = hotspotsToPrint(unlisted, report.summary, options);
     if (groups.length > 0) blocks.push(wrap('Hotspots are code for a person to judge, and do not fail the run:', width));
     blocks.push(...groups.map((group) => hotspotBlock(group, palette, width)));
   }
   if (!report.hotspots) blocks.push(...excusedFiles(openHotspots).map((text) => wrap(text, width)));
-  blocks.push(...placeBlocks(places, palette, width));
+  blocks.push(...placeBlocks(places, palette, width, launcher));
   if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
   const summary = summaryLine(report, options.unsupportedTypes)
     .split('\n')
     .map((text) => wrap(text, width));
-  if (isClean && onlyFile !== undefined) summary.push(palette.dim(`To see what was recognised: fallacies explain ${asArgument(onlyFile)}`));
+  if (isClean && onlyFile !== undefined)
+    summary.push(palette.dim(`To see what was recognised: ${launcher} explain ${asArgument(onlyFile)}`));
   else if (silencePage !== undefined && isSilentWithMostSkipped(report.summary))
     summary.push(palette.dim(`Most files were not judged. If some of them run on a server, see ${visible(silencePage)}`));
   return `${[...blocks, ...fixFirstBlock(report, palette, options), summary.join('\n')].join('\n\n')}\n`;
@@ -104,10 +105,14 @@ function line(finding: Finding, palette: Palette): string {
   return `${placeText(placeOf(finding))}  ${colourOf(finding.severity, palette)}  ${finding.rule}  ${visible(finding.message)}`;
 }
 
-function hotspotBlocks(hotspots: readonly ReviewedHotspot[], palette: Palette, width: number | undefined): readonly string[] {
+function hotspotBlocks(
+  hotspots: readonly ReviewedHotspot[],
+  palette: Palette,
+  { width, launcher = LAUNCHER }: EntryOptions,
+): readonly string[] {
   if (hotspots.length === 0) return ['The rules have no open hotspots. A design review lists further kinds.'];
   const blocks = groupByCause(hotspots).map((group) => hotspotBlock(group, palette, width));
-  const advice = 'To settle one, add a fallacies-ignore comment, or run: fallacies answer ID --answer yes --why REASON';
+  const advice = `To settle one, add a fallacies-ignore comment, or run: ${launcher} answer ID --answer yes --why REASON`;
   return [...blocks, wrap(`${count(hotspots.length, 'hotspot')} (code for a person to judge). ${advice}`, width)];
 }
 

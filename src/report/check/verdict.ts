@@ -2,10 +2,11 @@
 import type { Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import { visible } from '../../base/visible.ts';
 import { count } from '../markdown-text.ts';
-import { createPalette, type Palette } from '../palette.ts';
+import { createPalette } from '../palette.ts';
 import { wrap } from '../wrap.ts';
+import { bySeverity } from './entries.ts';
 import { incompleteLines, notCheckedClause } from './incomplete.ts';
-import { asArgument } from './terminal-text.ts';
+import { stepsFor, type Step, type WaysOut } from './ways-out.ts';
 
 export interface Outcome {
   readonly failOn: Severity | 'never';
@@ -20,16 +21,8 @@ export interface Outcome {
   readonly isFiltered?: boolean;
   /** Only changed files were reported. */
   readonly isOfChanges?: boolean;
-  /** The paths to which `fix` must keep. */
-  readonly paths: readonly string[];
-  /** With several roots: the one in which to run the next steps. */
-  readonly directory?: string;
-  /** How many of the failing findings have an edit that is yet to be made. */
-  readonly edits: { readonly safe: number; readonly unsafe: number };
-  /** The options that make `fix` and `baseline` judge the same code by the same rules, each after a space. */
-  readonly flags: string;
-  /** There is no baseline yet, and no other way of leaving out old findings is in use. */
-  readonly offersBaseline: boolean;
+  /** The commands for some or all of the failing findings. */
+  readonly waysOut: (findings: readonly Finding[]) => WaysOut;
   /** For `fix`, whose findings are those that its edits leave. */
   readonly left?: 'left' | 'would be left';
 }
@@ -39,25 +32,36 @@ interface VerdictOptions {
   readonly width: number | undefined;
 }
 
-export function toVerdict(outcome: Outcome, { colours, width }: VerdictOptions): string {
-  const palette = createPalette(colours);
-  const lines = verdictLines(outcome, palette);
-  return lines.map((line) => `${wrap(line, width, '    ')}\n`).join('');
+export interface Verdict {
+  readonly word: 'Passed' | 'Incomplete' | 'Failed';
+  /** Completes the sentence that the word begins. */
+  readonly clause: string;
+  readonly steps: readonly Step[];
 }
 
-function verdictLines(outcome: Outcome, palette: Palette): readonly string[] {
-  const { failing, otherFailures = [], directory = '', incomplete = 0 } = outcome;
-  const reasons = [...(failing.length > 0 ? [failingText(outcome)] : []), ...otherFailures];
-  if (reasons.length === 0 && incomplete === 0) return [`${palette.bold('Passed:')} ${passingText(outcome)}.`];
-  if (reasons.length === 0) {
-    return [`${palette.bold('Incomplete:')} ${passingText({ ...outcome, judgedNothing: false })}, but ${notCheckedClause(incomplete)}.`];
-  }
-  const steps = failing.length === 0 ? [] : [...fixStep(outcome), ...baselineStep(outcome)];
+export function toVerdict(outcome: Outcome, { colours, width }: VerdictOptions): string {
+  const palette = createPalette(colours);
+  const { word, clause, steps } = verdictOf(outcome);
+  const wrapped = (line: string, indent = '    '): string => wrap(line, width, indent);
   return [
-    `${palette.red('Failed:')} ${reasons.join(', and ')}.`,
-    ...steps.map((step) => `  ${directory === '' ? '' : `In ${visible(directory)}, `}${step}`),
-    ...incompleteLines(incomplete),
-  ];
+    wrapped(`${(word === 'Failed' ? palette.red : palette.bold)(`${word}:`)} ${clause}.`),
+    ...steps.flatMap(({ text, code }) => [wrapped(`  ${visible(text)}`, '  '), ...code.map((line) => `    ${visible(line)}`)]),
+    ...(word === 'Failed' ? incompleteLines(outcome.incomplete) : []).map((line) => wrapped(line)),
+  ]
+    .map((line) => `${line}\n`)
+    .join('');
+}
+
+export function verdictOf(outcome: Outcome): Verdict {
+  const { failing, otherFailures = [], incomplete = 0, waysOut } = outcome;
+  const reasons = [...(failing.length > 0 ? [failingText(outcome)] : []), ...otherFailures];
+  if (reasons.length > 0) {
+    const steps = failing.length === 0 ? [] : stepsFor(failing.toSorted(bySeverity), waysOut(failing));
+    return { word: 'Failed', clause: reasons.join(', and '), steps };
+  }
+  if (incomplete === 0) return { word: 'Passed', clause: passingText(outcome), steps: [] };
+  const clause = `${passingText({ ...outcome, judgedNothing: false })}, but ${notCheckedClause(incomplete)}`;
+  return { word: 'Incomplete', clause, steps: [] };
 }
 
 function levelOf(failOn: Outcome['failOn']): string {
@@ -75,21 +79,4 @@ function passingText({ failOn, left, judgedNothing, isFiltered, isOfChanges }: O
   if (failOn === 'never') return 'no finding fails a run with --fail-on never';
   const found = isOfChanges ? 'was found in the changed files' : 'was found';
   return `no ${isFiltered ? 'new ' : ''}finding of ${levelOf(failOn)} ${left === undefined ? found : left === 'left' ? 'is left' : left}`;
-}
-
-function fixStep({ failing, edits: { safe, unsafe }, flags, paths, isFiltered, isOfChanges }: Outcome): readonly string[] {
-  if (safe + unsafe === 0) return [];
-  const share = (closed: number): string => (failing.length === 1 ? 'it' : `${closed === failing.length ? 'all' : closed} of them`);
-  const command = `\`fallacies fix${safe === 0 ? ' --unsafe' : ''}${flags}${paths.map((path) => ` ${visible(asArgument(path))}`).join('')}\``;
-  const older = (isFiltered || isOfChanges) && paths.length === 0 ? ' Name a file to keep it from editing older findings elsewhere.' : '';
-  const more = safe > 0 && unsafe > 0 ? `, or ${share(safe + unsafe)} with --unsafe` : '';
-  const review = unsafe > 0 ? 'Unsafe edits can fail healthy calls, so preview them' : 'Preview the edits';
-  return [`${command} can close ${share(safe || unsafe)}${more}. ${review} with --dry-run.${older}`];
-}
-
-function baselineStep({ failing, edits: { safe, unsafe }, flags, offersBaseline, left }: Outcome): readonly string[] {
-  if (!offersBaseline && left !== undefined) return ['`fix` reads no baseline. `fallacies check` says whether any of them is new.'];
-  if (!offersBaseline) return [];
-  const accepted = safe + unsafe > 0 ? 'any that are left' : failing.length === 1 ? 'it' : 'them';
-  return [`\`fallacies baseline${flags}\` accepts ${accepted}. Commit the file that it writes, and only new findings fail \`check\`.`];
 }

@@ -69,9 +69,9 @@ const READ = "try { await axios.get('https://a.acme.dev/a'); } catch (error) { r
 const WRITE = "await axios.patch('https://b.acme.dev/b');";
 
 it.each([
-  [READ, '`fallacies fix` can close it.', 1],
-  [WRITE, '`fallacies fix --unsafe` can close it.', 0],
-  [READ + WRITE, '`fallacies fix` can close 1 of them, or all of them with --unsafe.', 1],
+  [READ, 'closes up to 1 finding. Preview', 1],
+  [WRITE, 'fallacies fix --unsafe ', 0],
+  [READ + WRITE, 'closes up to 1 finding, or up to 2 with --unsafe.', 1],
 ])('check counts the edits for %s', async (body, line, safe) => {
   const { root } = await service(route(body), 'export const load = 1;');
   expect((await fallacies(root, 'check')).stdout).toContain(line);
