@@ -39,7 +39,7 @@ describe('a new finding on an unchanged line', () => {
     const service = { 'api/fallacies.config.json': '{ "root": true }', 'api/retry.js': RETRY, 'api/settle.js': settling(CHARGE) };
     const root = path.join(changed(service, { 'api/settle.js': settling(CHARGE, REFUND) }), 'api');
     expect(await untouched(root)).toEqual([
-      { reason: expect.stringContaining('a write was added'), changed: [{ path: 'settle.js', line: 4 }] },
+      { reason: expect.stringContaining('a write was added') as string, changed: [{ path: 'settle.js', line: 4 }] },
     ]);
     const terminal = await printed(root, 'terminal');
     expect(terminal.match(/^.*\[changed.*/gm)).toEqual([expect.stringContaining('settle.js:4:')]);
@@ -55,7 +55,7 @@ describe('a new finding on an unchanged line', () => {
       { 'a.js': CALL, 'options.js': 'export const options = { timeout: 3000 };\n' },
       { 'options.js': 'export const options = {};\n' },
     );
-    expect(await untouched(root)).toEqual([{ reason: expect.stringMatching(/^It passed at the merge base: \w/), changed: [] }]);
+    expect(await untouched(root)).toEqual([{ reason: expect.stringMatching(/^It passed at the merge base: \w/) as string, changed: [] }]);
     const cache = ['--cache-location', scratch()];
     expect(await untouched(root, ...cache)).toEqual(await untouched(root, ...cache));
     for (const format of ['terminal', 'md', 'github'])
@@ -71,7 +71,7 @@ describe('a new finding on an unchanged line', () => {
       { 'a.js': `\n\n${call("method: 'GET'")}` },
     );
     expect(await untouched(root)).toEqual([
-      { reason: expect.stringContaining('It passed'), changed: [{ path: 'a.js', line: 6, removedAbove: true }] },
+      { reason: expect.stringContaining('It passed') as string, changed: [{ path: 'a.js', line: 6, removedAbove: true }] },
     ]);
   });
 
@@ -84,7 +84,7 @@ describe('a new finding on an unchanged line', () => {
 
   it('says that an identical one was added, and which place it means', async () => {
     const root = changed({ 'a.js': fetching('a') }, { 'a.js': fetching('a', 'a') });
-    expect(await untouched(root)).toEqual([{ reason: expect.stringContaining('identical'), changed: [] }, undefined]);
+    expect(await untouched(root)).toEqual([{ reason: expect.stringContaining('identical') as string, changed: [] }, undefined]);
     expect(await printed(root, 'terminal')).toMatch(/^ {2}new .* This concerns a\.js:2\.$/m);
   });
 

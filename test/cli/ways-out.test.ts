@@ -126,7 +126,7 @@ it('says to stage the result after --staged, even if the file has left the disk'
   rmSync(path.join(root, 'a.js'));
   expect(await fallacies(root, 'check', '--staged')).toMatchObject({
     code: 1,
-    stdout: expect.stringMatching(/Then stage what you changed\.\n$/),
+    stdout: expect.stringMatching(/Then stage what you changed\.\n$/) as string,
   });
 });
 

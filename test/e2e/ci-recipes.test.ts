@@ -66,7 +66,9 @@ describe('the Action', () => {
   it('writes a job summary, also when it fails', () => {
     const summary = path.join(scratch(), 'summary.md');
     expect(runAction(scratch({ '.git/': '', 'a|<b>.ts': fetching('a') }), {}, packageRoot, summary).status).toBe(1);
-    expect(readFileSync(summary, 'utf8')).toMatch(/^## fallacies\n\n1 high in 1 file.+\| high \| `a\\\|<b>\.ts:2` \| require-timeout/s);
+    expect(readFileSync(summary, 'utf8')).toMatch(
+      /^## fallacies\n\n\*\*Failed:.+\n\n1 high in 1 file.+\| high \| `a\\\|<b>\.ts:2` \| require-timeout/s,
+    );
   });
 
   it.each(['changed', 'new-since'])('annotates what %s selects, and writes all open findings for the upload', (input) => {
