@@ -60,7 +60,7 @@ function mistakeIn(entry: unknown): string | undefined {
 function areTraits(value: unknown): boolean {
   return (
     isRecord(value) &&
-    [value.scope, value.code, value.target, value.reaches ?? '', value.route ?? '', value.loose ?? ''].every(
+    [value.scope, value.code, value.target, value.reaches ?? '', value.route ?? '', value.loose ?? '', value.endpoint ?? ''].every(
       (part) => typeof part === 'string',
     )
   );

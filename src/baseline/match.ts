@@ -65,12 +65,18 @@ export function newWriteNote(finding: Finding, matches: Matches, source: 'the ba
   return `is shown again because ${added} added to it: it now has ${now}, and had ${before} in ${source}`;
 }
 
-/** The entry for a finding. It leaves out `clearedIn` and `clearedSites`, which describe other code. */
+/** The entry for a finding. It leaves out `clearedIn`, `clearedSites` and `through`, which describe other code. */
 export function toEntry(finding: Finding): BaselineEntry {
   const { traits, ...identity } = identityOf(finding);
   if (traits === undefined) return identity;
-  const { scope, code, target, route, loose, reaches, generic, writes, money } = traits;
-  const optional = { ...(route && { route }), ...(loose && { loose }), ...(reaches && { reaches }), ...(generic && { generic }) };
+  const { scope, code, target, route, loose, endpoint, reaches, generic, writes, money } = traits;
+  const optional = {
+    ...(route && { route }),
+    ...(loose && { loose }),
+    ...(endpoint && { endpoint }),
+    ...(reaches && { reaches }),
+    ...(generic && { generic }),
+  };
   return { ...identity, traits: { scope, code, target, ...optional, ...(writes && { writes }), ...(money && { money }) } };
 }
 

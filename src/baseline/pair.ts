@@ -86,6 +86,8 @@ export function findingRounds(exists: Exists): readonly Round<Identity>[] {
     ...moved(renamed, [withoutExtension, stemOf]),
     ...[edited, renamed].flatMap((likeness) => moved(ifSpecific(likeness), [anywhere])),
     ...[calleeRenamed, ifSpecific(sameTarget)].flatMap((likeness) => moved(likeness, [withoutExtension, stemOf])),
+    { ...inPlace(onRoute(sameEndpoint)), allows: (a, b) => wasNotFixed(a, b) && isNotClearedAtSite(atEndpoint(a), b) },
+    { ...inPlace(onRoute(sameScope)), allows: movedIntoHelper },
   ];
   return [...exact.map(withSameWrites), ...exact, ...looser.flatMap((round) => [withSameWrites(round), round])];
 }
@@ -100,6 +102,16 @@ function sharesWrites(earlier: Identity, current: Identity): boolean {
   const [before = [], now = []] = [earlier.traits?.writes, current.traits?.writes];
   const isWithin = (some: readonly string[], all: readonly string[]): boolean => some.length > 0 && some.every((one) => all.includes(one));
   return isWithin(before, now) || isWithin(now, before);
+}
+
+/** The call that was reported is now made by the helper that is reported. */
+function movedIntoHelper({ traits: before }: Identity, { traits: now }: Identity): boolean {
+  if (before === undefined || before.generic === true) return false;
+  return now?.through?.some((inner) => inner === before.target || inner === before.endpoint) === true;
+}
+
+function atEndpoint(item: Identity): Identity {
+  return item.traits?.endpoint === undefined ? item : { ...item, traits: { ...item.traits, loose: item.traits.endpoint } };
 }
 
 /** A call that is still there, and fixed, vouches for no call at another site. A full list may have left it out. */
@@ -124,6 +136,8 @@ const renamed: Likeness = ({ target, code }) => [target, code];
 const sameTarget: Likeness = ({ target }) => [target];
 const calleeRenamed: Likeness = ({ reaches, scope }) => (reaches === undefined ? undefined : [reaches, scope]);
 const addressEdited: Likeness = ({ loose, target, scope }) => [loose ?? target, scope];
+const sameEndpoint: Likeness = ({ endpoint, scope }) => (endpoint === undefined ? undefined : [endpoint, scope]);
+const sameScope: Likeness = ({ scope }) => [scope];
 const withWrites: Likeness = ({ writes, scope }) => writes && [scope];
 const onRoute =
   (likeness: Likeness): Likeness =>

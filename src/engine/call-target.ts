@@ -27,6 +27,10 @@ const FACTORY = /(?:\.create|\.extend|Client|Pool|Connection|Transport|connect)$
 const SETTING_NAME = /^[A-Z][A-Z\d_]+$/;
 /** A whole segment of a path. After `//` it would be a host. */
 const API_VERSION = /(?<!\/)\/v\d+(?=[/,|)])/g;
+/** The first segment of a relative path: `v1/pay`. */
+const LEADING_VERSION = /(?<=[(,|=])v\d+(?=\/)/g;
+/** `<order>.id` in `/orders/<order>.id`. After `//` it would be a host. */
+const PATH_VARIABLE = /(?<=[^/]\/)<[\w$]*>(?:\.[\w$]+)*/g;
 /** Values can be cyclic, and can share operands. */
 const MAX_STEPS = 200;
 const MAX_TEXT = 1000;
@@ -42,6 +46,11 @@ export function callTarget(file: SourceFile, call: CallEvent): CallTarget {
 /** The text of the target, the same for `/v1/` and `/v2/`, and for `settings.STOCK_URL` and `process.env.STOCK_URL`. */
 export function looseTarget(file: SourceFile, call: CallEvent): string {
   return new LooseDescriber(file).call(call).replace(API_VERSION, '/v');
+}
+
+/** The loose target, also the same for `v1/pay` and `v2/pay`, and for `/pets/${id}` and `/pets/${pet.id}`. Stored hashes keep the two apart. */
+export function endpointOf(file: SourceFile, call: CallEvent): string {
+  return looseTarget(file, call).replace(LEADING_VERSION, 'v').replace(PATH_VARIABLE, '<>');
 }
 
 /** `visit.create()` or `query(INSERT_visits)`: a target without its client and variables, which change when a write moves to a helper. */

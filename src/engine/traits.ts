@@ -8,12 +8,12 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, endpointOf, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
 export type FileAt = (path: string) => SourceFile | undefined;
-export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity'> & Pick<Finding, 'stakes'>;
+export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity' | 'cause' | 'messageId'> & Pick<Finding, 'stakes'>;
 
 interface CallSite {
   readonly scope: string;
@@ -27,6 +27,7 @@ type Cleared<T> = (rule: string, call: CallEvent) => readonly T[];
 
 const HASH_LENGTH = 12;
 const MAX_OPENING = 200;
+const SOURCE_PATH = /\.[cm]?[jt]sx?$/;
 
 /** Gives the traits of the findings of one file. `open` are those that no comment suppresses. */
 export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: FileAt): (finding: Reported) => Traits {
@@ -42,6 +43,10 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
   );
   const sitesWithTarget = cleared((call) => looseTarget(file, call), siteAt);
   const sitesWithText = cleared((call) => openingOf(file, call), siteAt);
+  const sitesWithEndpoint = cleared(
+    (call) => endpointOf(file, call),
+    (call) => ({ ...siteAt(call), text: endpointOf(file, call) }),
+  );
   return (finding) => {
     const { start, end } = finding.location;
     const tokens = significantTokens(file.text.slice(start.offset, end.offset));
@@ -52,10 +57,13 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
     const head = call ? [] : headOf(tokens);
     const target = hash([...head, ...targets.map(({ text }) => text)]);
     const loose = hash([...head, ...calls.map((one) => looseTarget(file, one))]);
+    const endpoint = hash([...head, ...calls.map((one) => endpointOf(file, one))]);
+    const through = call && finding.cause ? targetsInHelper(file, finding, fileAt) : [];
     const innermost = calls.at(-1);
     const reaches = call && awaitedBy(file, call, finding, fileAt);
     const clearedIn = innermost ? scopesWithTarget(finding.rule, innermost).filter((other) => other !== scope) : [];
-    const sites = innermost ? [...sitesWithTarget(finding.rule, innermost), ...sitesWithText(finding.rule, innermost)] : [];
+    const indexes = [sitesWithTarget, sitesWithText, ...(endpoint === loose ? [] : [sitesWithEndpoint])];
+    const sites = innermost ? indexes.flatMap((sitesLike) => sitesLike(finding.rule, innermost)) : [];
     // Each gets the target that it would have in this finding's loop or `catch`.
     const around = [...head, ...calls.slice(0, -1).map((one) => looseTarget(file, one))];
     const clearedSites = [...new Set(sites.flatMap((site) => siteOf({ ...site, target: hash([...around, site.text]) }) ?? []))].slice(
@@ -68,6 +76,8 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
       target,
       route: routeAt(file, start.offset),
       ...(loose !== target && { loose }),
+      ...(endpoint !== loose && { endpoint }),
+      ...(through.length > 0 && { through }),
       ...(reaches !== undefined && { reaches }),
       ...(targets.at(-1)?.generic !== false && { generic: true }),
       ...(clearedIn.length > 0 && { clearedIn }),
@@ -115,7 +125,7 @@ function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fil
   const name = significantTokens(file.text.slice(...call.calleeSpan)).at(-1) ?? '';
   const inCallee = related
     .flatMap(({ location }) => {
-      const other = /\.[cm]?[jt]sx?$/.test(location.path) ? fileAt(location.path) : undefined;
+      const other = SOURCE_PATH.test(location.path) ? fileAt(location.path) : undefined;
       const inner = other && callAt(other, location);
       return other && inner && inner !== call && scopeAt(other, inner.span[0]) === hash([name]) ? [callTarget(other, inner)] : [];
     })
@@ -125,6 +135,23 @@ function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fil
   return hash([inCallee.text, ...receiver, ...significantTokens(file.text.slice(call.calleeSpan[1], call.span[1]))]);
 }
 
+/** Each is a target or endpoint that a finding had while that call stood in place of the helper's. */
+function targetsInHelper(file: SourceFile, { location: own, related }: Reported, fileAt: FileAt): readonly string[] {
+  const scope = scopeAt(file, own.start.offset);
+  const targets = related.flatMap(({ location }) => {
+    const other = location.path === own.path ? file : SOURCE_PATH.test(location.path) && fileAt(location.path);
+    if (!other || (other === file && scopeAt(file, location.start.offset) === scope)) return [];
+    const inner = callAt(other, location);
+    return inner ? [targetOf(other, inner), hash([endpointOf(other, inner)])] : [];
+  });
+  return [...new Set(targets)];
+}
+
+/** The target of a finding that is about this call alone. */
+export function targetOf(file: SourceFile, call: CallEvent): string {
+  return hash([callTarget(file, call).text]);
+}
+
 /** Makes indexes of the unreported calls of a file. Calls with equal keys are alike, and equal descriptions count once. */
 function clearedCallsIn(
   file: SourceFile,
@@ -132,9 +159,10 @@ function clearedCallsIn(
 ): <T>(keyOf: (call: CallEvent) => string, describe: (call: CallEvent) => T) => Cleared<T> {
   const reported = new Set(open.flatMap((finding) => callsOf(file, finding).map(({ id }) => `${finding.rule} ${id}`)));
   return (keyOf, describe) => {
-    const alike = groupBy(open.length === 0 ? [] : file.facts.calls, keyOf);
+    let alike: ReadonlyMap<string, readonly CallEvent[]> | undefined;
     const ofRule = remembering((rule) =>
       remembering((key) => {
+        alike ??= groupBy(open.length === 0 ? [] : file.facts.calls, keyOf);
         const described = (alike.get(key) ?? []).filter(({ id }) => !reported.has(`${rule} ${id}`)).map(describe);
         return [...new Map(described.map((one) => [JSON.stringify(one), one])).values()].slice(0, MAX_CLEARED);
       }),
@@ -144,7 +172,7 @@ function clearedCallsIn(
 }
 
 /** `fetch(url` for `fetch(url, { signal })`, `axios` for `axios({ url })`: the part of a call that a fix leaves alone. */
-function openingOf({ text }: SourceFile, { span }: CallEvent): string {
+export function openingOf({ text }: SourceFile, { span }: CallEvent): string {
   const code = text.slice(span[0], Math.min(span[1], span[0] + MAX_OPENING)).replace(/\s+/g, '');
   return code.split(/,|\([{)]|\)/, 1).join('');
 }

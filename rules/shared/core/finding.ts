@@ -176,6 +176,10 @@ export interface Traits {
   readonly route?: string;
   /** The target without API versions and the objects that hold its settings, if that differs. */
   readonly loose?: string;
+  /** The loose target without a leading API version and the names of the variables in its path, if that differs. */
+  readonly endpoint?: string;
+  /** For a call of a helper: the targets and endpoints of the calls in it that the evidence names. */
+  readonly through?: readonly string[];
   /** The scope, route and target of similar calls in the file that have no finding. A list of 32 may be incomplete. */
   readonly clearedSites?: readonly string[];
   /** One hash for each write that the fault repeats or leaves unguarded. A baseline's entry accepts no more than it lists. */
