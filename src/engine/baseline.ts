@@ -3,6 +3,7 @@ import { Baseline, BASELINE_FILE, matchBaseline, newWriteNote, parseBaseline, un
 import { existsIn, findOwnFile, type FileSystem, type OwnFile } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
 import { toFindings } from './findings.ts';
+import { withMoves } from './follow-moves.ts';
 import { byPlace } from './order.ts';
 import { suppressionsIn } from './suppressions.ts';
 import type { FileAt } from './traits.ts';
@@ -38,7 +39,8 @@ export function withoutBaselined(
   if (baseline === undefined) return new Map(shown.map((judgement) => [judgement, undefined]));
   const exists = existsIn(around.root);
   const findings = findingsOf(shown, around.fileAt);
-  let matches = matchBaseline(baseline, findings, exists);
+  const match = (all: readonly Finding[]): Matches => withMoves(baseline, matchBaseline(baseline, all, exists), all, around.fileAt, exists);
+  let matches = match(findings);
   const moved = new Set([...matches].filter(([{ location }, { path }]) => location.path !== path).map(([{ rule }]) => rule));
   if (moved.size > 0) {
     const others = around.shownElsewhere().flatMap((list) =>
@@ -47,7 +49,7 @@ export function withoutBaselined(
         around.fileAt,
       ),
     );
-    matches = matchBaseline(baseline, [...others, ...findings].sort(byPlace), exists);
+    matches = match([...others, ...findings].sort(byPlace));
   }
   const kept = new Set(unaccepted(findings, matches));
   return new Map(

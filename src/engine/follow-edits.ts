@@ -4,13 +4,13 @@ import { remembering } from '../base/memoise-by-key.ts';
 import { pair, significantTokens, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { extract, spansAround } from '../extract/index.ts';
-import { callTarget, clientTarget, type ClientTarget } from './call-target.ts';
+import { callTarget, clientTarget, writeTarget, type ClientTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { languageOf } from './language.ts';
 import { callsOf, scopeAt, traitsIn, type FileAt, type Reported } from './traits.ts';
 
 /** One version of the repository. */
-interface Version<T> {
+export interface Version<T> {
   readonly unpaired: readonly T[];
   /** Empty for a file that is gone; undefined for one that cannot be analysed in full. */
   readonly textOf: (path: string) => string | undefined;
@@ -27,13 +27,13 @@ interface Site<T extends Reported = Reported> {
 
 /** Maps current items to their earlier partners, one to one. */
 export function followEdits<T extends Reported>(earlier: Version<T>, current: Version<T>): ReadonlyMap<T, T> {
-  const currentFile = parserOf(current);
+  const currentFile = parserOf(current.textOf);
   const allows = departureCounter(currentFile);
   const moved = (likeness: (traits: Traits) => readonly string[] | undefined): Round<Site> => ({
     keyOf: ({ reported, traits }) => likeness(traits)?.concat(reported.rule).join('\n'),
     allows,
   });
-  const partners = pair<Site<T>>(sitesOf(earlier, parserOf(earlier)), sitesOf(current, currentFile), [
+  const partners = pair<Site<T>>(sitesOf(earlier, parserOf(earlier.textOf)), sitesOf(current, currentFile), [
     moved(({ target, scope, code }) => [target, scope, code]),
     moved(({ target, code, generic }) => (generic ? undefined : [target, code])),
     moved(({ target, scope, generic }) => (generic ? undefined : [target, scope])),
@@ -44,6 +44,7 @@ export function followEdits<T extends Reported>(earlier: Version<T>, current: Ve
       keyOf: ({ reported, traits, client }) => client && [reported.rule, reported.location.path, traits.scope, client.factory].join('\n'),
       allows: isSameClient,
     },
+    { keyOf: clientCallKey },
   ]);
   return new Map([...partners].map(([now, before]) => [now.reported, before.reported]));
 }
@@ -55,7 +56,13 @@ function addressKey({ reported, traits, file, call }: Site): string | undefined 
   return [reported.rule, traits.target, target.text].join('\n');
 }
 
-function parserOf({ textOf }: Version<unknown>): FileAt {
+/** `api.get('/a')` may become `getApi().get('/a')`. The evidence says in which file the client is created. */
+function clientCallKey({ reported: { messageId, location, related }, traits, file, call }: Site): string | undefined {
+  if (messageId !== 'callOnClient' || call === undefined) return undefined;
+  return [location.path, traits.scope, traits.route, related[0]?.location.path, writeTarget(file, call)].join('\n');
+}
+
+export function parserOf(textOf: Version<unknown>['textOf']): FileAt {
   const parse = remembering((path): SourceFile => {
     const text = textOf(path) ?? '';
     return { text, facts: extract({ text, language: languageOf(path) }) };
@@ -86,15 +93,7 @@ function departureCounter(currentFile: FileAt): (earlier: Site, current: Site) =
     const remaining = path === current.reported.location.path ? undefined : currentFile(path);
     if (remaining === undefined) return false;
     if (call === undefined) {
-      const keepsScope = remaining.facts.functions.some(
-        ({ kind, span }) => kind !== 'module' && scopeAt(remaining, span[0]) === traits.scope,
-      );
-      return (
-        !keepsScope &&
-        !significantTokens(remaining.text)
-          .join()
-          .includes(significantTokens(file.text.slice(start.offset, end.offset)).join())
-      );
+      return hasLost(remaining, traits.scope, file.text.slice(start.offset, end.offset));
     }
     const destination = destinationOf(file, call);
     const scope = scopeAt(file, call.span[0]);
@@ -108,8 +107,14 @@ function departureCounter(currentFile: FileAt): (earlier: Site, current: Site) =
   };
 }
 
+/** Whether a file has neither the function nor, in any formatting, the code of a finding. */
+export function hasLost(file: SourceFile, scope: string, code: string): boolean {
+  const keepsScope = file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
+  return !keepsScope && !significantTokens(file.text).join().includes(significantTokens(code).join());
+}
+
 /** A URL stands for the call, since a fix may send the same request through another function. */
-function destinationOf(file: SourceFile, call: CallEvent): string {
+export function destinationOf(file: SourceFile, call: CallEvent): string {
   const { text, address } = callTarget(file, call);
   return address.includes('/') ? address : text;
 }
@@ -132,7 +137,12 @@ function scopesByDestination(file: SourceFile): ReadonlyMap<string, readonly str
 
 function haveOtherUrls(...sites: readonly Site[]): boolean {
   const addresses = sites.map(({ file, call }) => (call === undefined ? '' : callTarget(file, call).address));
-  return new Set(addresses.filter((address) => address.includes('://') || address.startsWith('process.env.'))).size > 1;
+  return new Set(addresses.filter(isFixedAddress)).size > 1;
+}
+
+/** It reads the same in every file, unlike a constant that may be local or imported. */
+export function isFixedAddress(address: string): boolean {
+  return address.includes('://') || address.startsWith('process.env.');
 }
 
 /** No address was replaced, and the file has no more such clients than before. */

@@ -6,6 +6,7 @@ import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { analyseSelection, type RuleSelection } from '../check/analyse-selection.ts';
 import type { SourcedAnalysis } from '../check/snapshot-engine.ts';
+import { sourceReader } from '../check/source-reader.ts';
 import type { Session } from '../session.ts';
 
 /** The analysis of all paths, where a run of some paths needs it: the file of an entry is gone, and may have moved anywhere. */
@@ -22,11 +23,39 @@ export async function analyseForMoves(
   return isFileGone ? await analyseSelection({ ...input, paths: [] }, options, session) : undefined;
 }
 
+/** A run, which may cover some paths only. */
+export interface Run {
+  readonly analysis: SourcedAnalysis;
+  readonly buffers?: ReadonlyMap<string, string> | undefined;
+  readonly allPaths?: Analysis | undefined;
+  readonly isChanged?: ((path: string) => boolean) | undefined;
+}
+
+/** Pairs the findings of a run with entries, without reading a source. */
+export function matchRun(baseline: Baseline, run: Run): Matches {
+  return matchBaseline(baseline, inOrder(run), existsIn(run.analysis.root, run.analysis.fileSystem));
+}
+
+/** Also follows code out of a file that remains. */
+export async function matchRunWithMoves(baseline: Baseline, run: Run): Promise<Matches> {
+  const matches = matchRun(baseline, run);
+  const used = new Set(matches.values());
+  const signsOf = ({ rule, traits }: Pick<Finding, 'rule' | 'traits'>): readonly string[] =>
+    traits ? [rule + traits.target, rule + traits.code] : [];
+  const free = new Set(baseline.entries.filter((entry) => !used.has(entry)).flatMap(signsOf));
+  const findings = inOrder(run).filter((finding) => !matches.has(finding) && signsOf(finding).some((sign) => free.has(sign)));
+  if (findings.length === 0) return matches;
+  // These load the compiler, which a cached run otherwise does without.
+  const { parserOf } = await import('../../engine/follow-edits.ts');
+  const { withMoves } = await import('../../engine/follow-moves.ts');
+  const { root, fileSystem } = run.analysis;
+  return withMoves(baseline, matches, findings, parserOf(sourceReader(root, run.buffers, fileSystem)), existsIn(root, fileSystem));
+}
+
 /** Findings that the run does not show get their entries first, so that a copy is reported by the run that sees it. */
-export function matchRun(baseline: Baseline, analysis: SourcedAnalysis, whole?: Analysis, isChanged?: (path: string) => boolean): Matches {
+function inOrder({ analysis, allPaths, isChanged }: Run): readonly Finding[] {
   const judged = new Set(analysis.files.filter((file) => file.judged).map(({ path }) => path));
-  const outside = whole?.findings.filter(({ location }) => !judged.has(location.path)) ?? [];
+  const outside = allPaths?.findings.filter(({ location }) => !judged.has(location.path)) ?? [];
   const rank = ({ location }: Finding): number => Number(isChanged?.(location.path) ?? false);
-  const exists = existsIn(analysis.root, analysis.fileSystem);
-  return matchBaseline(baseline, [...outside, ...analysis.findings.toSorted((a, b) => rank(a) - rank(b))], exists);
+  return [...outside, ...analysis.findings.toSorted((a, b) => rank(a) - rank(b))];
 }

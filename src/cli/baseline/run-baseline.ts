@@ -9,12 +9,13 @@ import { InputError } from '../../base/input-error.ts';
 import type { Buffer } from '../../engine/source-host.ts';
 import { toWarnings } from '../../report/index.ts';
 import { analyseSelection, type RuleSelection } from '../check/analyse-selection.ts';
+import { withCache, type CacheFlags } from '../check/cached-engine.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
-import { analyseForMoves, matchRun } from './match-run.ts';
+import { analyseForMoves, matchRun, matchRunWithMoves } from './match-run.ts';
 import { staleEntries } from './stale-entries.ts';
 
-export interface BaselineOptions extends RuleSelection {
+export interface BaselineOptions extends RuleSelection, CacheFlags {
   readonly prune?: boolean;
 }
 
@@ -27,9 +28,14 @@ export async function runBaseline(given: readonly string[], options: BaselineOpt
     throw new InputError(`there is no ${BASELINE_FILE} to prune in ${selection.root}; \`fallacies baseline\` creates it`);
   }
   const baseline = existing ?? new Baseline([]);
-  const analysis = await analyseSelection(selection, options, session);
-  const allPaths = await analyseForMoves(existing, selection, options, session);
-  const matches = matchRun(baseline, analysis, allPaths);
+  const cached = withCache(session, options);
+  const analysis = await analyseSelection(selection, options, cached);
+  // The code of an entry that seems stale may have moved out of the given paths.
+  const mayLoseEntries = selection.paths.length > 0 && staleEntries(baseline, matchRun(baseline, { analysis }), analysis).size > 0;
+  const allPaths = mayLoseEntries
+    ? await analyseSelection({ ...selection, paths: [] }, options, cached)
+    : await analyseForMoves(existing, selection, options, cached);
+  const matches = await matchRunWithMoves(baseline, { analysis, allPaths });
   const stale = staleEntries(baseline, matches, analysis, allPaths);
   const updated = updatedEntries(analysis.findings, matches, options);
   const missing = analysis.findings.filter((finding) => !finding.suppression && !matches.has(finding)).map(toEntry);

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { BaselineOptions } from '../baseline/run-baseline.ts';
 import { presetOption, ruleOption } from '../check/rule-options.ts';
-import { contextOption } from '../options.ts';
+import { cacheLocationOption, contextOption, noCacheOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
@@ -24,6 +24,8 @@ export function addBaseline(program: Command, session: Session): void {
     .addOption(presetOption())
     .addOption(ruleOption())
     .addOption(contextOption())
+    .addOption(cacheLocationOption())
+    .addOption(noCacheOption())
     .addHelpText('after', HELP)
     .action(async (paths: string[], options: BaselineOptions) => {
       const { runBaseline } = await import('../baseline/run-baseline.ts');
