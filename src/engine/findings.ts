@@ -33,7 +33,10 @@ export function toFindings(shown: readonly Judgement[], { file, fileAt, context,
   });
 }
 
-function baselineKeyOf({ rule, location: { path, start, end } }: Judgement, { text, facts }: SourceFile): string {
+export function baselineKeyOf(
+  { rule, location: { path, start, end } }: Pick<Judgement, 'rule' | 'location'>,
+  { text, facts }: SourceFile,
+): string {
   return baselineKey({ rule, path, declaration: declarationAt(facts, start.offset), code: text.slice(start.offset, end.offset) });
 }
 

@@ -1,5 +1,5 @@
 import type { GatheredPlaces } from '../../api/gather-places.ts';
-import { cacheDirectory, ResultCache } from '../../cache/index.ts';
+import { cacheDirectory, Recorder, ResultCache } from '../../cache/index.ts';
 import { createFileHost, isHeapWarning, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
@@ -15,10 +15,17 @@ export interface CacheFlags {
 }
 
 /** What is analysed in place of the work tree. */
-interface Tree {
+export interface Tree {
   readonly fileSystem?: FileSystem;
   /** The cache cannot watch settings from another tree, so with them it serves only the facts of files. */
   readonly settings?: SettingsTree | undefined;
+  /** For a merge base: whether the stored result of a run without `--new-since` will do. */
+  readonly needsNoCalls?: (plain: Analysis) => boolean;
+}
+
+export interface RecordedAnalysis extends Analysis {
+  /** What a `--new-since` run without a cache has read. With one, the cache notices a base that has the same inputs. */
+  readonly inputs?: ReturnType<Recorder['inputs']>;
 }
 
 /** A session that loads the engine only on a cache miss. A cached analysis has no `sites`, so it cannot serve a review. */
@@ -31,15 +38,18 @@ async function analyseCached(
   options: AnalysisRequest,
   { cache: isEnabled = true, cacheLocation: given }: CacheFlags,
   { io, engine, config }: Session,
-  { fileSystem, settings }: Tree,
-): Promise<Analysis> {
+  { fileSystem, settings, needsNoCalls }: Tree,
+): Promise<RecordedAnalysis> {
   const { root } = options;
   const isWorkTree = fileSystem === undefined;
   const openHost = (): DiskHost => createFileHost(root, isWorkTree ? { watch: true, isHidden: ownFilesIn(root, io) } : { fileSystem });
   const directory = isEnabled ? cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory }) : undefined;
   // Unsaved text is seldom checked twice.
   if (directory === undefined || options.buffers !== undefined) {
-    return (await engine()).analyse(options, withoutStages(openHost(), settings));
+    const mayServeAsBase = options.reportCalls === true && options.buffers === undefined && options.subset?.isForPairing !== true;
+    const recorder = mayServeAsBase ? new Recorder(openHost()) : undefined;
+    const analysis = await (await engine()).analyse(options, withoutStages(recorder?.host ?? openHost(), settings));
+    return recorder?.isConsistent() ? { ...analysis, inputs: recorder.inputs() } : analysis;
   }
 
   // The merge base is often what the previous run checked in full.
@@ -50,11 +60,17 @@ async function analyseCached(
     const host = openHost();
     const open = (request: AnalysisRequest): ResultCache<Analysis> => new ResultCache(directory, host, keyOf(request, config));
     const cache = open(options);
+    const loadPlainRun = (): Analysis | undefined => {
+      if (needsNoCalls === undefined || (subset !== undefined && !acceptsWholeRun)) return undefined;
+      const request = { ...wholeRun, reportCalls: false };
+      const plain = open(request).load() ?? (request.hotspots === true ? undefined : open({ ...request, hotspots: true }).load());
+      return plain && needsNoCalls(plain) ? plain : undefined;
+    };
     return {
       // The key does not say which commit is analysed.
       lock: isWorkTree && !settings ? cache.lock() : undefined,
       load: () => {
-        const stored = settings ? undefined : (cache.load() ?? (acceptsWholeRun ? open(wholeRun).load() : undefined));
+        const stored = settings ? undefined : (cache.load() ?? (acceptsWholeRun ? open(wholeRun).load() : undefined) ?? loadPlainRun());
         return stored && { ...stored, root };
       },
       compute: async () => {
@@ -77,6 +93,7 @@ export function withoutStages(host: DiskHost, settings: SettingsTree | undefined
 }
 
 function keyOf(request: AnalysisRequest, config: string | undefined): object {
-  const entries = Object.entries(request).filter(([name]) => !['root', 'onProgress', 'onActivity', 'workers'].includes(name));
+  const ignored = ['root', 'onProgress', 'onActivity', 'workers', ...(request.reportCalls === true ? [] : ['reportCalls'])];
+  const entries = Object.entries(request).filter(([name]) => !ignored.includes(name));
   return config === undefined ? entries : [...entries, ['config', portablePath(request.root, config)]];
 }

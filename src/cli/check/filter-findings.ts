@@ -3,9 +3,10 @@ import { renumbered } from '../../../rules/shared/harm/ranking.ts';
 import { BASELINE_FILE, newWriteNote, unaccepted as withoutMatched, type Baseline, type Matches } from '../../baseline/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { Summary } from '../../report/index.ts';
-import { matchRun } from '../baseline/match-run.ts';
+import { matchRunWithMoves, type Run } from '../baseline/match-run.ts';
 import { staleEntries } from '../baseline/stale-entries.ts';
 import { newSinceNotes, type Paired } from './new-since.ts';
+import { undecidedNotes } from './undecided-in-base.ts';
 
 /** What narrows a check to the findings that are new. */
 export interface Filters {
@@ -26,21 +27,27 @@ export interface Filtered {
 }
 
 /** Leaves out, and counts, the findings that the baseline accepts, that the merge base has, or that involve no changed file. */
-export function filterFindings(analysis: Analysis, filters: Filters, allPaths?: Analysis): Filtered {
+export async function filterFindings(
+  analysis: Analysis,
+  filters: Filters,
+  { allPaths, buffers }: Omit<Run, 'analysis'>,
+): Promise<Filtered> {
   const { baseline, preexisting, redundant, isChanged, stagedOnly, notes: explain } = filters;
-  const matches = baseline && matchRun(baseline, analysis, allPaths, isChanged);
+  const matches = baseline && (await matchRunWithMoves(baseline, { analysis, allPaths, buffers, isChanged }));
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const all = analysis.findings.filter((finding) => !redundant?.has(finding));
   const unaccepted = matches ? withoutMatched(all, matches) : all;
   const old = preexisting?.matches;
-  const added = old ? withoutMatched(unaccepted, old) : unaccepted;
+  const unpaired = old ? withoutMatched(unaccepted, old) : unaccepted;
+  const wasUndecided = (finding: Finding): boolean => preexisting?.undecided.has(finding) === true;
+  const added = unpaired.filter((finding) => !wasUndecided(finding));
   const findings = isChanged ? involvingChanges(added, analysis, isChanged) : added;
   // Open questions are narrowed like findings, for `--show unknown` and its count.
   const judgements = isChanged
     ? analysis.judgements.filter((judgement) => judgement.verdict !== 'unknown' || filesOf(judgement).some(isChanged))
     : analysis.judgements;
   const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings) : [])];
-  if (preexisting) notes.push(...newSinceNotes(preexisting, findings));
+  if (preexisting) notes.push(...newSinceNotes(preexisting, findings), ...undecidedNotes(unpaired.filter(wasUndecided)));
   return {
     analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
     leftOut: {
@@ -82,5 +89,16 @@ function baselineNotes(matches: Matches, stale: number, reported: readonly Findi
       `${BASELINE_FILE}: ${stale} ${stale === 1 ? 'entry matches' : 'entries match'} no finding; run \`fallacies baseline --prune\``,
     );
   }
-  return [...notes];
+  return [...notes, ...oldEntryNotes(matches)];
+}
+
+/** Entries of earlier releases list no writes. Pruning adds them only to an entry that has traits. */
+function oldEntryNotes(matches: Matches): readonly string[] {
+  const old = [...matches].filter(([finding, entry]) => finding.traits?.writes !== undefined && entry.traits?.writes === undefined);
+  if (old.length === 0) return [];
+  const remedy = old.every(([, entry]) => entry.traits !== undefined)
+    ? '`fallacies baseline --prune`'
+    : '`fallacies baseline` while `check` reports nothing';
+  const subject = old.length === 1 ? '1 entry is' : `${old.length} entries are`;
+  return [`${BASELINE_FILE}: ${subject} too old to notice a write that is added to a retry or lock; run ${remedy}`];
 }

@@ -4,6 +4,7 @@ import { Baseline, newWriteNote, toEntry, type Matches } from '../../baseline/in
 import { Recorder } from '../../cache/index.ts';
 import { createFileHost } from '../../discover/index.ts';
 import { openRepository } from '../../engine/repository.ts';
+import type { Analysis } from '../../engine/result.ts';
 import { listMovedRoot } from '../git/list-files.ts';
 import { baseCommits, type GitContext } from '../git/merge-base.ts';
 import { Snapshot } from '../git/snapshot.ts';
@@ -12,6 +13,7 @@ import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
 import type { CacheFlags } from './cached-engine.ts';
+import { isCall } from './new-calls.ts';
 import { changedSources, filesWithPartners, type CurrentRequest } from './partner-files.ts';
 import { searchOfBase } from './place-search.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
@@ -20,6 +22,8 @@ export interface AnalysedBase {
   readonly analysis: SourcedAnalysis;
   /** Its source files that are now edited or gone. */
   readonly changed: ReadonlySet<string>;
+  /** Analyses some of its files again, with their hotspots and sites. */
+  readonly inspect: (files: readonly string[]) => Promise<Analysis>;
 }
 
 /** What the merge base has. */
@@ -35,6 +39,8 @@ export interface Paired extends Pick<Preexisting, 'damaged'> {
   readonly matches: Matches;
   /** Fingerprints. */
   readonly hotspots: ReadonlySet<string>;
+  /** Findings without a partner, in untouched code that their rule could not decide there. */
+  readonly undecided: ReadonlySet<Finding>;
 }
 
 /** The commits to compare with. Throws an `InputError` if the clone lacks them. */
@@ -60,16 +66,28 @@ export async function findPreexisting(
     const subset = filesWithPartners(base, current, request, changed);
     const places = searchOfBase(current, new Set([...changed, ...answered]));
     if (subset?.files.length === 0 && places === undefined) continue;
-    const settings = hasSameSettings(base, current)
-      ? undefined
-      : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
+    const isSame = places === undefined && changed.size === 0 && hasSameInputs(base, current);
+    const settings =
+      isSame || hasSameSettings(base, current)
+        ? undefined
+        : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
-    const analysis = await analyseSelection(
-      { root, paths: [], ...(examples && { examples }), hotspots, ...(subset && { subset }), ...(places && { places }) },
-      options,
-      withSnapshot(session, options, base, settings),
-    );
-    analysed.push({ analysis, changed });
+    const whole = { root, paths: [], ...(examples && { examples }) };
+    const needsNoCalls = (plain: Analysis): boolean => isPairedWithoutCalls(current, plain, changed);
+    const analysis = isSame
+      ? { ...current, fileSystem: base }
+      : await analyseSelection(
+          { ...whole, hotspots, ...(subset && { subset }), ...(places && { places }) },
+          options,
+          withSnapshot(session, options, base, { settings, needsNoCalls }),
+        );
+    const inspect = (files: readonly string[]): Promise<Analysis> =>
+      analyseSelection(
+        { ...whole, hotspots: true, subset: { files, hotspotsAnsweredBy: 'these-files', isForPairing: true } },
+        options,
+        withSnapshot(session, { cache: false }, base, { settings }),
+      );
+    analysed.push({ analysis, changed, inspect });
   }
   const analyses = analysed.map(({ analysis }) => analysis);
   const isOpen = ({ suppression }: Pick<Finding, 'suppression'>): boolean => suppression === undefined;
@@ -98,6 +116,20 @@ export function newSinceNotes({ damaged, matches }: Paired, reported: readonly F
       }),
     ),
   ];
+}
+
+/** Whether no current finding could have its partner among the findings at calls, which a plain run lacks. */
+function isPairedWithoutCalls({ findings }: Analysis, plain: Analysis, changed: ReadonlySet<string>): boolean {
+  const unchanged = new Set(plain.files.map(({ path }) => path).filter((path) => !changed.has(path)));
+  const known = new Set(plain.findings.map(({ fingerprint }) => fingerprint));
+  const isSettled = (finding: Finding): boolean =>
+    isCall(finding) ? unchanged.has(finding.location.path) : known.has(finding.fingerprint);
+  return findings.filter(({ rule }) => rule === 'require-timeout').every(isSettled);
+}
+
+/** Whether the base would answer every question of the current analysis alike. */
+function hasSameInputs(base: Snapshot, { root, inputs }: SourcedAnalysis): boolean {
+  return inputs !== undefined && new Recorder(createFileHost(root, { fileSystem: base })).areCurrent(inputs);
 }
 
 function hasSameSettings(base: Snapshot, { root, fileSystem, config }: SourcedAnalysis): boolean {

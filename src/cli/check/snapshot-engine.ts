@@ -2,23 +2,21 @@ import type { GatheredPlaces } from '../../api/gather-places.ts';
 import type { FileSystem } from '../../discover/index.ts';
 import { FactsCache } from '../../engine/facts-cache.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
-import type { Analysis } from '../../engine/result.ts';
-import type { SettingsTree } from '../../settings/index.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
-import { withCache, type CacheFlags } from './cached-engine.ts';
+import { withCache, type CacheFlags, type RecordedAnalysis, type Tree } from './cached-engine.ts';
 
 /** An analysis that says where its files are, if they are not on disk. */
-export interface SourcedAnalysis extends Analysis {
+export interface SourcedAnalysis extends RecordedAnalysis {
   readonly fileSystem?: FileSystem;
   /** Only if the request asked for them. */
   readonly places?: GatheredPlaces;
 }
 
-/** A session that analyses a snapshot. `settings` replace its own. */
-export function withSnapshot(session: Session, flags: CacheFlags, snapshot: Snapshot, settings?: SettingsTree): Session {
-  const { engine } = withCache(session, flags, { fileSystem: snapshot, settings });
+/** A session that analyses a snapshot. The `settings` of `tree` replace its own. */
+export function withSnapshot(session: Session, flags: CacheFlags, snapshot: Snapshot, tree: Tree = {}): Session {
+  const { engine } = withCache(session, flags, { ...tree, fileSystem: snapshot });
   return withEngine(session, async (options: AnalysisRequest): Promise<SourcedAnalysis> => {
     try {
       return { ...(await (await engine()).analyse(options)), fileSystem: snapshot };
