@@ -19,9 +19,14 @@ export async function undecidedIn(base: AnalysedBase, findings: readonly Finding
     ...earlier.judgements.filter(({ verdict }) => verdict === 'unknown'),
     ...(earlier.hotspots ?? []).filter(({ source }) => source !== 'unused-code'),
   ];
-  const wasOpen = ({ rule, location }: Finding): boolean => open.some((one) => one.rule === rule && overlaps(one.location, location));
-  const disuse = provenanceOf(earlier)?.disuse();
-  const wasUsed = ({ location: { path, start } }: Finding): boolean => disuse?.isUnusedAt(path, start.offset) === false;
+  const provenance = provenanceOf(earlier);
+  if (provenance === undefined) return [];
+  // This loads the compiler, which a cached run otherwise does without.
+  const { hasMissingOptions } = await import('../../engine/missing-options.ts');
+  const wasOpen = ({ rule, location }: Finding): boolean =>
+    open.some((one) => one.rule === rule && overlaps(one.location, location)) || hasMissingOptions(location, provenance.world);
+  const disuse = provenance.disuse();
+  const wasUsed = ({ location: { path, start } }: Finding): boolean => !disuse.isUnusedAt(path, start.offset);
   return candidates.filter((finding) => wasOpen(finding) && wasUsed(finding));
 }
 
