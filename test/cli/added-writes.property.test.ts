@@ -99,7 +99,10 @@ describe('an added write', () => {
     editTraits(root, (traits) => ({ ...traits, writes: undefined }));
     write(root, FILE, retried(VISIT, TICKET));
     expect([await shown(root), lint(root, 'project', FILE)]).toEqual([[], []]);
+    const notes = async () => (await checkJson(root, ...RULES)).notes;
+    expect(await notes()).toEqual([expect.stringMatching(/1 entry is too old to notice a write.*`fallacies baseline --prune`/)]);
     await fallacies(root, 'baseline', '--prune', ...RULES);
+    expect(await notes()).toEqual([]);
     expect(await shown(root)).toEqual([]);
     write(root, FILE, retried(VISIT, TICKET, INVOICE));
     expect(await shown(root)).toEqual([FILE]);

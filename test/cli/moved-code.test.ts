@@ -73,11 +73,25 @@ describe('check --new-since', () => {
     expect((await checkJson(root, ...SINCE)).summary.preexisting).toBe(1);
   });
 
-  it('differs from a baseline, which reports the move', async () => {
-    const root = scratch({ 'a.ts': REST + FAULTY });
-    await fallacies(root, 'baseline');
-    write(root, 'a.ts', REST);
-    write(root, 'b.ts', FAULTY);
-    expect(await reported(root)).toEqual(['b.ts:1']);
+  it('follows a call whose client moves behind a getter, but no added call', async () => {
+    const create = "axios.create({ baseURL: 'https://rates.example' })";
+    const calls = (name: string, client: string, ...paths: readonly string[]): string =>
+      `import { ${name} } from './client';\nexport async function rates() {\n${paths.map((one) => `await ${client}.get('${one}');\n`).join('')}}\n`;
+    const root = commitAll(
+      scratch({ 'client.ts': `import axios from 'axios';\nexport const api = ${create};`, 'a.ts': calls('api', 'api', '/today') }),
+    );
+    write(root, 'client.ts', `import axios from 'axios';\nconst api = ${create};\nexport const getApi = () => api;`);
+    write(root, 'a.ts', calls('getApi', 'getApi()', '/added', '/today'));
+    expect(await reported(root, ...SINCE)).toEqual(['a.ts:3']);
   });
+});
+
+it('keeps the entry of code that has moved out of the paths that baseline prunes', async () => {
+  const root = scratch({ 'a.ts': REST + FAULTY });
+  await fallacies(root, 'baseline');
+  write(root, 'a.ts', REST);
+  write(root, 'b.ts', FAULTY);
+  expect(await reported(root)).toEqual([]);
+  await fallacies(root, 'baseline', '--prune', 'a.ts');
+  expect(await reported(root)).toEqual([]);
 });

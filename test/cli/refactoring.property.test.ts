@@ -1,0 +1,92 @@
+import { readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { Linter } from 'eslint';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import plugin from '../../src/eslint/index.ts';
+import { commitAll, git, write } from '../support/git-repository.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { DEPENDENCIES, HOTSPOT_EDITS, REFACTORINGS, type Edit, type Names } from '../support/refactorings.ts';
+import { violations } from '../support/schemas.ts';
+import { scratch } from '../support/scratch.ts';
+
+const SEED = Number(process.env.PROPERTY_SEED ?? 1);
+const SINCE = ['--no-baseline', '--new-since', 'HEAD'];
+const NAMES = fc.record({
+  fn: fc.constantFrom('load', 'admit', 'refresh', 'settle'),
+  noun: fc.constantFrom('pets', 'hides', 'crates', 'plots'),
+  padding: fc.constantFrom('', '\n\n', '// A note.\nexport const port = 80;\n'),
+});
+
+interface Case extends ReturnType<Edit> {
+  /** Also its folder. */
+  readonly name: string;
+}
+
+/** Each edit three times, with other names and with a peer of its own. */
+function casesOf(edits: Readonly<Record<string, Edit>>): readonly Case[] {
+  return Object.entries(edits).flatMap(([title, edit], index) =>
+    fc.sample(NAMES, { seed: SEED + index, numRuns: 3 }).map((drawn, round) => {
+      const name = `${title.replace(/\W+/g, '-')}-${round}`;
+      const names: Names = { ...drawn, fn: `${drawn.fn}${index}x${round}`, url: `https://peer-${index}-${round}.example` };
+      return { name, ...edit(names) };
+    }),
+  );
+}
+
+const filesOf = (cases: readonly Case[], side: 'before' | 'after'): Record<string, string> =>
+  Object.fromEntries(cases.flatMap((one) => Object.entries(one[side]).map(([file, text]) => [`src/${one.name}/${file}`, text])));
+
+async function edited(cases: readonly Case[], flags: readonly string[]): Promise<string> {
+  const root = commitAll(scratch({ 'package.json': JSON.stringify({ dependencies: DEPENDENCIES }), ...filesOf(cases, 'before') }));
+  await fallacies(root, 'baseline', ...flags);
+  for (const file of Object.keys(filesOf(cases, 'before'))) rmSync(path.join(root, file));
+  for (const [file, text] of Object.entries(filesOf(cases, 'after'))) write(root, file, text);
+  git(root, 'add', '-A');
+  return root;
+}
+
+const foldersOf = (paths: readonly string[]): readonly string[] => paths.map((file) => file.split('/')[1] ?? '').sort();
+const expected = (cases: readonly Case[]): readonly string[] => cases.flatMap(({ name, added }) => Array<string>(added).fill(name)).sort();
+
+describe('a refactoring makes nothing new, and hides no new fault', () => {
+  const cases = casesOf(REFACTORINGS);
+  const rules = ['--rule', 'require-timeout', '--rule', 'no-remote-call-in-transaction'];
+  const shown = async (root: string, ...flags: readonly string[]) =>
+    foldersOf((await checkJson(root, ...rules, ...flags)).findings.map(({ location }) => location.path));
+
+  it('at each gate, and after pruning', async () => {
+    const root = await edited(cases, rules);
+    const all = await checkJson(root, ...rules, '--no-baseline');
+    expect(violations('findings', all)).toEqual([]);
+    expect(new Set(await shown(root, '--no-baseline'))).toEqual(new Set(cases.map(({ name }) => name)));
+    for (const gate of [[], SINCE, ['--staged'], ['--staged-only', ...SINCE]])
+      expect(await shown(root, ...gate), gate.join(' ')).toEqual(expected(cases));
+    await fallacies(root, 'baseline', '--prune', ...rules);
+    expect(violations('baseline', JSON.parse(readFileSync(path.join(root, 'fallacies-baseline.json'), 'utf8')))).toEqual([]);
+    expect(await shown(root)).toEqual(expected(cases));
+  });
+
+  it('in ESLint', async () => {
+    const some = cases.filter(({ name }) => name.endsWith('-0'));
+    const root = await edited(some, []);
+    const linter = new Linter({ cwd: root });
+    const linted = Object.entries(filesOf(some, 'after')).flatMap(([file, text]) =>
+      linter.verify(text, [plugin.configs.parser, plugin.configs.check], path.join(root, file)).map(() => file),
+    );
+    const checked = (await checkJson(root)).findings.map(({ location }) => location.path);
+    expect(checked).not.toEqual([]);
+    expect(linted.sort()).toEqual(checked.sort());
+  });
+});
+
+it('an edited hotspot is not new, and an added one is', async () => {
+  const cases = casesOf(HOTSPOT_EDITS);
+  const root = await edited(cases, []);
+  const shown = async (...flags: readonly string[]) => {
+    const { hotspots = [] } = await checkJson(root, '--show', 'hotspots', ...flags);
+    return foldersOf(hotspots.filter(({ rule }) => rule === 'require-idempotency-key').map(({ location }) => location.path));
+  };
+  expect(new Set(await shown())).toEqual(new Set(cases.map(({ name }) => name)));
+  expect(await shown(...SINCE)).toEqual(expected(cases));
+});

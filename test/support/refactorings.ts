@@ -1,0 +1,102 @@
+/** Refactorings of faulty code. Beside each are its look-alikes, which bring a new fault. */
+type Files = Readonly<Record<string, string>>;
+
+export interface Names {
+  readonly fn: string;
+  readonly noun: string;
+  readonly url: string;
+  readonly padding: string;
+}
+
+/** `added` counts the findings or hotspots that must be new. */
+export type Edit = (names: Names) => { readonly before: Files; readonly after: Files; readonly added: number };
+
+export const DEPENDENCIES = { axios: '^1.7.0', express: '^4.19.0', knex: '^3.1.0', pg: '^8.11.0' };
+
+const LIMIT = ', { signal: AbortSignal.timeout(900) }';
+const REST = 'export const size = 3;\n';
+const loader = ({ fn, noun, url, padding }: Names, options = ''): string =>
+  `${padding}export async function ${fn}() { return await fetch('${url}/${noun}'${options}); }\n`;
+const renamed = (names: Names): Names => ({ ...names, fn: `${names.fn}Again`, padding: '' });
+const elsewhere = (names: Names): Names => ({ ...names, url: names.url.replace('peer', 'other') });
+
+const moved =
+  (added: number, after: (names: Names) => Files): Edit =>
+  (names) => ({ before: { 'a.js': REST + loader(names) }, after: after(names), added });
+
+const HEAD = "import knex from 'knex';\nconst db = knex({ client: 'pg', connection: { host: 'db', statement_timeout: 900 } });\n";
+const request = ({ url, noun }: Names, id: string): string => `await fetch(\`${url}/${noun}/\${${id}}\`${LIMIT});`;
+const transaction = ({ fn }: Names, body: string): string =>
+  `export async function ${fn}(order) { await db.transaction(async (trx) => { await trx('orders').insert(order); ${body} }); }\n`;
+const helper = (names: Names): string => `export async function tell(id) { ${request(names, 'id')} }\n`;
+const TELL = 'await tell(order.id);';
+
+const extracted =
+  (added: number, after: (names: Names) => Files): Edit =>
+  (names) => ({ before: { 'a.js': HEAD + transaction(names, request(names, 'order.id')) }, after: after(names), added });
+
+const posting = ({ fn, url, padding }: Names, ...calls: readonly string[]): Files => ({
+  'a.js': `import axios from 'axios';\n${padding}export async function ${fn}() {\n${calls.map((call) => `await axios.get(${call} baseURL: '${url}' });\n`).join('')}}\n`,
+});
+const versioned =
+  (added: number, ...calls: readonly string[]): Edit =>
+  (names) => ({ before: posting(names, "'v1/pay', {"), after: posting(names, ...calls), added });
+
+export const REFACTORINGS: Readonly<Record<string, Edit>> = {
+  move: moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(names) })),
+  'move and rename': moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(renamed(names)) })),
+  'move and edit': moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(renamed(names), ", { method: 'GET' }") })),
+  'move and edit from a deleted file': moved(0, (names) => ({ 'b.js': loader(renamed(names), ", { method: 'GET' }") })),
+  'move that imports its address': (names) => {
+    const [base, code] = [
+      `export const BASE = '${names.url}';\n`,
+      `export const ${names.fn} = async () => await fetch(\`\${BASE}/today\`);`,
+    ];
+    return { before: { 'a.js': base + code }, after: { 'a.js': base, 'b.js': `import { BASE } from './a.js';\n${code}` }, added: 0 };
+  },
+  'move to another peer': moved(1, (names) => ({ 'a.js': REST, 'b.js': loader(elsewhere(names)) })),
+  'move and copy': moved(1, (names) => ({ 'a.js': REST, 'b.js': loader(names), 'c.js': loader(renamed(names)) })),
+  copy: moved(1, (names) => ({ 'a.js': loader(names), 'b.js': loader(names) })),
+  'copy of what was fixed': moved(1, (names) => ({ 'a.js': loader(names, LIMIT), 'b.js': loader(names) })),
+  'copy of what was fixed and renamed': moved(1, (names) => ({ 'a.js': loader(renamed(names), LIMIT), 'b.js': loader(names) })),
+
+  helper: extracted(0, (names) => ({ 'a.js': HEAD + helper(names) + transaction(names, TELL) })),
+  'imported helper': extracted(0, (names) => ({
+    'a.js': `import { tell } from './b.js';\n${HEAD}${transaction(names, TELL)}`,
+    'b.js': helper(names),
+  })),
+  'helper for another peer': extracted(1, (names) => ({ 'a.js': HEAD + helper(elsewhere(names)) + transaction(names, TELL) })),
+  'helper beside the call': extracted(1, (names) => ({
+    'a.js': HEAD + helper(names) + transaction(names, request(names, 'order.id') + TELL),
+  })),
+  'helper in a second transaction': extracted(1, (names) => ({
+    'a.js': HEAD + helper(names) + transaction(renamed(names), TELL) + transaction(names, TELL),
+  })),
+  'helper in another transaction only': extracted(1, (names) => ({
+    'a.js': HEAD + helper(names) + transaction(renamed(names), TELL) + transaction(names, ''),
+  })),
+
+  version: versioned(0, "'v2/pay', {"),
+  'version and path': versioned(1, "'v2/refund', {"),
+  'version beside the old one': versioned(1, "'v2/pay', {", "'v1/pay', {"),
+  'version beside the fixed one': versioned(1, "'v1/pay', { timeout: 900,", "'v2/pay', {"),
+};
+
+const paying = ({ noun, url, padding }: Names, ...routes: readonly (readonly [route: string, call: string])[]): Files => ({
+  'a.js': `import axios from 'axios';\nimport express from 'express';\n${padding}const bank = axios.create({ baseURL: '${url}', timeout: 9000 });
+const app = express();
+${routes.map(([route, call]) => `app.post('/${noun}/${route}', async (req, res) => { res.json((await bank.post(${call})).data); });\n`).join('')}app.listen(3000);\n`,
+});
+const PAYOUT = "'/v1/payouts', { amount: req.body.amount }";
+const WITH_NOTE = PAYOUT.replace(' }', ", note: 'x' }");
+const paid =
+  (added: number, ...routes: readonly (readonly [string, string])[]): Edit =>
+  (names) => ({ before: paying(names, ['wage', PAYOUT]), after: paying(names, ...routes), added });
+
+export const HOTSPOT_EDITS: Readonly<Record<string, Edit>> = {
+  field: paid(0, ['wage', WITH_NOTE]),
+  quotes: paid(0, ['wage', PAYOUT.replaceAll("'", '"')]),
+  version: paid(0, ['wage', PAYOUT.replace('v1', 'v2')]),
+  'other payment': paid(1, ['wage', PAYOUT.replace('payouts', 'transfers')]),
+  'field and copy': paid(1, ['wage', WITH_NOTE], ['bonus', WITH_NOTE]),
+};
