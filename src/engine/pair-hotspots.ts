@@ -15,7 +15,7 @@ export function pairHotspots<T extends Item>(
   exists: Exists,
 ): ReadonlyMap<T, T> {
   const partners = pair(identitiesOf(earlier, []), identitiesOf(current, open), findingRounds(exists));
-  return new Map([...partners].map(([now, before]) => [(now as Identified<T>).item, (before as Identified<T>).item]));
+  return new Map([...partners].map(([now, before]) => [now.item, before.item]));
 }
 
 interface Identified<T> extends Identity {
