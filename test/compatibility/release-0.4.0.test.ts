@@ -34,7 +34,8 @@ describe('the files of 0.4.0', () => {
     const root = copyOfService();
     const { code, stdout, stderr } = await fallacies(root, 'check', '--format', 'json', ...GATES);
     const { findings, summary } = JSON.parse(stdout) as CheckReport;
-    expect({ code, stderr, baselined: summary.baselined }).toEqual({ code: 1, stderr: '', baselined: 19 });
+    expect({ code, baselined: summary.baselined }).toEqual({ code: 1, baselined: 19 });
+    expect(stderr).toMatch(/^note: [^\n]*3 entries are too old to notice a write[^\n]*\n$/);
     expect(findings.filter(({ suppression }) => suppression === undefined)).toMatchObject([
       { rule: 'require-error-listener' },
       ...NESTED_RETRIES,
