@@ -209,3 +209,10 @@ test('a retry whose route is its 31st caller is not taken for start-up code', as
     express().get('/total', async (req, res) => res.json(await total()));`;
   expect(await verdicts('require-retry-limit', text)).toEqual(['breaks']);
 });
+
+test('a class whose field has the type of the interface that it implements reaches no limit', async () => {
+  const text = `type Id = string; interface Order { id: Id }
+    class Row implements Order { id: Order['id']; }
+    export const read = (order: Order) => fetch('https://orders.acme.dev/' + order.id.trim(), { signal: AbortSignal.timeout(1000) });`;
+  expect(await verdicts('require-timeout', text, 'service.ts')).toEqual(['holds']);
+});
