@@ -1,7 +1,7 @@
 /** Code that only grows keeps its findings, and a limit that it reaches is named in a verdict. */
 import { describe, expect, test } from 'vitest';
-import { limits } from '../../src/link/query/limits.ts';
-import { runCase } from '../support/run-case.ts';
+import { limits } from '../../../src/link/query/limits.ts';
+import { runCase } from '../../support/run-case.ts';
 
 const times = (count: number, line: (index: string) => string): string =>
   Array.from({ length: count }, (_, index) => line(String(index))).join('\n');
