@@ -50,8 +50,8 @@ it('reused verdicts give a finding its full severity when generated code starts 
   const [before, after] = await replay([
     { write: 'api/src/routes.ts', text: "// @generated\nimport { loadInvoices } from './load';\nloadInvoices();" },
   ]);
-  expect(before?.output.stdout).toContain('use this code yet');
-  expect(after?.output.stdout).not.toContain('use this code yet');
+  expect(before?.output.stdout).toContain('No use of this code');
+  expect(after?.output.stdout).not.toContain('No use of this code');
   expect(after?.reused).toBe('verdicts');
 });
 

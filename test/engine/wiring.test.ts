@@ -51,7 +51,7 @@ describe('unused code in a large repository', () => {
   const count = async (manifest: object, files: Files): Promise<number> => {
     const fields = { name: 'shop', dependencies: { undici: '7' }, ...manifest };
     const found = await messages({ ...filler, 'package.json': JSON.stringify(fields), ...files });
-    return found.filter((message) => !message.includes('use this code yet')).length;
+    return found.filter((message) => !message.includes('No use of this code')).length;
   };
 
   it.each([

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as parser from '@typescript-eslint/parser';
 import { Linter } from 'eslint';
@@ -39,11 +40,11 @@ async function outcome(files: Files): Promise<string> {
 }
 
 describe('a fault in code that nothing uses', () => {
-  it('fails the run as a medium finding, which says how else to clear it', async () => {
+  it('fails the run as a medium finding, which says that a framework may call it', async () => {
     const root = service();
     const report = await checkJson(root, '--show', 'hotspots');
     expect(report).toMatchObject({ findings: [{ severity: 'medium', unused: true, tags: ['unused'] }], hotspots: [] });
-    expect(report.findings[0]?.message).toMatch(/Nothing in this repository seems to use this code yet\..*deleting it also clears/);
+    expect(report.findings[0]?.message).toMatch(/No use of this code was found, but a framework or plug-in may call it\.$/);
     expect(violations('findings', report)).toEqual([]);
     expect((await fallacies(root, 'check')).code).toBe(1);
     expect((await fallacies(service({ 'src/rates.ts': 'export const base = 1;' }), 'check')).code).toBe(0);
@@ -72,7 +73,10 @@ export async function chargeTwice() {
     const ranked = findings.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
     expect(ranked.slice(0, 4).map(({ location }) => location.path)).toEqual(Array(4).fill('src/main.ts'));
     expect(ranked.slice(4)).toContainEqual(expect.objectContaining({ stakes: 'money', severity: 'medium', unused: true }));
-    const [, first] = (await fallacies(root, 'check')).stdout.split('Fix first');
+    await fallacies(root, 'check', '--summary-file', 'summary.md');
+    const first = readFileSync(path.join(root, 'summary.md'), 'utf8')
+      .match(/^\d\. .*/gm)
+      ?.join();
     expect(first).toContain('src/main.ts');
     expect(first).not.toMatch(/pays\.ts|rates\.ts/);
   });
@@ -91,7 +95,7 @@ export async function chargeTwice() {
     const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, plugin.configs.check].flat();
     for (const text of [RATES, `\n${RATES}`]) {
       const messages = new Linter({ cwd: root }).verify(text, config, path.join(root, 'src/rates.ts'));
-      expect(messages.map(({ severity, message }) => [severity, message.includes('use this code yet')])).toEqual([[2, true]]);
+      expect(messages.map(({ severity, message }) => [severity, message.includes('No use of this code')])).toEqual([[2, true]]);
     }
   });
 
@@ -99,12 +103,29 @@ export async function chargeTwice() {
     const root = service();
     const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, plugin.configs.check].flat();
     const messages = new Linter({ cwd: root }).verify(`${RATES}await loadRates();`, config, path.join(root, 'src/rates.ts'));
-    expect(messages.map(({ message }) => message.includes('use this code yet'))).toEqual([false]);
+    expect(messages.map(({ message }) => message.includes('No use of this code'))).toEqual([false]);
   });
 
   it('is an ordinary finding in a folder of examples that do not import each other', async () => {
     const { findings } = await checkJson(scratch({ ...steps, 'src/rates.ts': RATES }));
     expect(findings.map(({ severity, unused }) => [severity, unused])).toEqual([['high', undefined]]);
+  });
+});
+
+describe('a method that no code calls by name', () => {
+  const NEST = "import { Injectable, Module } from '@nestjs/common';\n";
+
+  it.each([
+    ['the server', `${NEST}@Module({})`, 'configure', ''],
+    ['nothing', `${NEST}@Module({})`, 'reload', ''],
+    ['nothing', `${NEST}@Injectable()`, 'configure', ''],
+    ['the server', '', 'toJSON', ''],
+    ['nothing', '', 'toRow', ''],
+    ['the server', '', 'reload', "export const can = (rates) => typeof rates.reload === 'function';\ncan(new base());"],
+    ['nothing', '', 'reload', 'export type Reload = typeof base.prototype.reload;'],
+  ])('is used by %s: %j %s %j', async (user, before, name, after) => {
+    const rates = `${before}\nexport class base {\n  ${name}() { return fetch('https://rates.acme.dev'); }\n}\n${after}\n`;
+    expect(await outcome({ 'src/rates.ts': rates })).toBe(user);
   });
 });
 

@@ -29,6 +29,8 @@ describe('a name', () => {
     ['as an argument in an export', 'js', 'module.exports = { pay: task(1, pay) };'],
     ['in an export that continues', 'js', 'exports.run = pay\n  .bind(null);'],
     ['in a call whose type is tested', 'js', "if (typeof pay() === 'string') stop();"],
+    ['in a test of its type', 'ts', "if (typeof billing.pay === 'function') stop();"],
+    ['in a reversed test of its type', 'js', "if ('function' != typeof billing.pay) stop();"],
     ['in a block of code that is switched off', 'ts', '/*\npay();\n*/'],
     ['in a string', 'ts', "register('billing.pay');"],
     ['in the markup of a component', 'vue', "<script>\nimport { pay } from './a';\n</script>\n<p>https://a.dev {{ pay() }}</p>"],

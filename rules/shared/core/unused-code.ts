@@ -15,7 +15,7 @@ export interface UnusedFault extends Judgement {
 
 export const UNUSED_CODE_QUESTION = 'Is it true that no server runs this code?';
 
-const NOT_USED_YET = 'Nothing in this repository seems to use this code yet. If it is not needed, deleting it also clears the finding.';
+const NOT_USED_YET = 'No use of this code was found, but a framework or plug-in may call it.';
 
 /** The fault does no harm until the code is called, so it is at most medium. */
 export function notUsedYet(judgement: Judgement): Judgement {
@@ -32,6 +32,6 @@ export function notUsedYet(judgement: Judgement): Judgement {
 
 export function unusedCodeQuestion(fault: UnusedFault): string {
   const users = new Intl.ListFormat('en').format(fault.usedBy.map((user) => USERS[user]));
-  const seen = users === '' ? 'No use of this code was found.' : `It seems to be used only by ${users}.`;
+  const seen = users === '' ? NOT_USED_YET : `It seems to be used only by ${users}.`;
   return `${whatOf(fault)} ${seen} ${UNUSED_CODE_QUESTION}`;
 }

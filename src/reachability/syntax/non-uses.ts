@@ -51,13 +51,14 @@ function exportedObject(tokens: TokenList, opening: number): readonly Span[] {
   return spans;
 }
 
-/** `typeof orders.create`. */
+/** `typeof orders.create` as a type. A comparison, as in `typeof orders.create === 'function'`, reads the value. */
 export function typeQueries(tokens: TokenList): readonly Span[] {
   return tokens.keywords('typeof').flatMap((at) => {
     let last = at + 1;
     if (tokens.kind(last) !== 'word') return [];
     while (tokens.value(last + 1) === '.') last += 2;
-    return tokens.value(last + 1) === '(' ? [] : [tokens.span(at, last)];
+    const isCompared = [at - 1, last + 1].some((beside) => /^[=!]==?$/.test(tokens.value(beside)));
+    return isCompared || tokens.value(last + 1) === '(' ? [] : [tokens.span(at, last)];
   });
 }
 
