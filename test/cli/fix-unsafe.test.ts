@@ -234,6 +234,30 @@ describe('fallacies fix', () => {
     expect(read(root, 'a.ts')).toContain(`${PLAIN}export const other = (url: string) => axios({ url, timeout: 30000 });`);
   });
 
+  it('counts the findings that cannot fail the run apart, as its verdict does', async () => {
+    const manual = "import { S3 } from '@aws-sdk/client-s3';\nexport const s3 = new S3({});\n";
+    const insecure = "import https from 'node:https';\nexport const agent = new https.Agent({ rejectUnauthorized: false });\n";
+    const files = {
+      'a.js': UPLOAD,
+      'b.js': manual,
+      'fallacies.config.json': '{ "rules": { "require-timeout": { "maxSeverity": "low" } } }',
+    };
+    expect((await fallacies(service(files), 'fix')).stdout).toMatch(/changed\. 2 findings left, which cannot fail the run\.\nPassed/);
+    expect((await fallacies(service({ ...files, 'c.js': insecure }), 'fix')).stdout).toMatch(
+      /changed\. 1 finding left to fix by hand: .* 2 other findings left, which cannot fail the run\.\nFailed: 1 finding /,
+    );
+  });
+
+  it('verifies an edit beside a call whose wrappers are too many to follow', async () => {
+    const requests = Array.from({ length: 9 }, (_, at) => `await fetch('https://a.acme.dev/${at}', init);`).join('\n');
+    const root = service({
+      'many.js': `async function all(init) {\n${requests}\n}\nexport const many = (init) => all(init);\n`,
+      'a.js': `import { many } from './many.js';\n${PLAIN}export const run = () => many({ signal: AbortSignal.timeout(900) });\n`,
+    });
+    expect((await fallacies(root, 'fix', '--unsafe')).stdout).toMatch(/^fixed +a\.js:2:/m);
+    expect((await fallacies(root, 'check', '--show', 'unknown')).stdout).toMatch(/a\.js:3:\d+ +unknown +require-timeout .*forwardedCalls/);
+  });
+
   it('prints positions in the files on disk, and counts unsafe edits apart', async () => {
     const grows = "export const first = (url) => fetch(url, {\n  method: 'GET',\n});\n";
     const manual = "import { S3 } from '@aws-sdk/client-s3';\nexport const s3 = new S3({});\n";

@@ -1,6 +1,7 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
 import { contains, deadCodeSpans, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
+import { sitesAt, withLimitsAttributedTo } from '../../../link/query/index.ts';
 import { callees, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
@@ -47,14 +48,22 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
       deadlines.push(...implementationSites(program, ref, candidates, resendingOf));
     } else if (callee.is === 'function') {
       // The project's `getJson(url, options)`, which passes `options` on to `fetch`.
-      deadlines.push(...wrapperSites(program, ref, callee, resendingOf).map((site) => deferToCallerSites(program, ref, site)));
+      // A limit that this search reaches says nothing of the file's other calls.
+      deadlines.push(
+        ...sitesAt(unit, [ref], () =>
+          wrapperSites(program, ref, callee, resendingOf).map((site) => deferToCallerSites(program, ref, site)),
+        ),
+      );
     } else {
       // A library's request, client or worker: `fetch(url)`, `new Redis(url)`.
       const options = ineffectiveOptionsAt(program, ref, callee, resendingOf);
       const retry = options.length > 0 ? retryAt(program, ref) : undefined;
       ineffective.push(...options.map((option) => ({ ...option, ...(retry && { retry }) })));
-      const site = librarySite(program, ref, callee, options, retryAt, resendingOf);
-      if (site !== undefined) librarySites.set(call, deferToCallerSites(program, ref, site));
+      const site = withLimitsAttributedTo(unit, call.span, () => {
+        const own = librarySite(program, ref, callee, options, retryAt, resendingOf);
+        return own && deferToCallerSites(program, ref, own);
+      });
+      if (site !== undefined) librarySites.set(call, site);
     }
   }
   const advised = withNeighbouringDurations(program, unit, librarySites);
