@@ -49,10 +49,10 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const edited = [...plan.texts.keys()];
   const unchecked = edited.filter((path) => types.unchecked.has(path));
   const typeNotes = describeUnchecked(unchecked) + describeIncomplete(edited.filter((path) => types.incomplete.has(path)));
-  const notes = describeFixes(plan, files, dryRun) + typeNotes + describeScope(root, io.cwd, edited);
+  const left = failing(plan.after.findings, options.failOn);
+  const notes = describeFixes(plan, files, dryRun, left) + typeNotes + describeScope(root, io.cwd, edited);
   await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
-  const left = failing(plan.after.findings, options.failOn);
   const commands = commandsFor({ root, cwd: io.cwd, given, config, options, isFiltered: false });
   const outcome: Outcome = {
     failOn: options.failOn,
