@@ -72,8 +72,8 @@ export default {
         },
       ],
       ...onServer,
-      notes: [{ tag: 'cancel', text: 'The option misses a silent server; for that, call `query.cancel()` from a timer.' }],
-      behindOrm: { ...onServer, notes: [{ tag: 'server only', text: 'The option misses a silent server.' }] },
+      notes: [{ tag: 'cancel', text: 'This timeout does not fire if the server stops answering. For that, call `query.cancel()` from a timer.' }],
+      behindOrm: { ...onServer, notes: [{ tag: 'server only', text: 'This timeout does not fire if the server stops answering.' }] },
     },
   },
   retries: {

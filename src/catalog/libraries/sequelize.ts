@@ -133,7 +133,7 @@ export default {
       suggest: suggestPgTimeouts('dialectOptions.'),
       variants: [
         { when: { option: 'dialect', equals: 'mssql' }, fix: 'set `dialectOptions: { options: { requestTimeout: 5000 } }` in the options' },
-        { when: { option: 'dialect', oneOf: ['mysql', 'mariadb', 'oracle', 'db2', 'snowflake'] }, ...timerRace('the known timeouts are for other databases') },
+        { when: { option: 'dialect', oneOf: ['mysql', 'mariadb', 'oracle', 'db2', 'snowflake'] }, ...timerRace('no timeout option is known for this database') },
         // Sequelize discards a connection whose ROLLBACK fails, so client-side timers suffice, and they work behind a pooler.
         {
           when: { option: 'dialect', equals: 'postgres' },

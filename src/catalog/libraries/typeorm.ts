@@ -171,7 +171,7 @@ export default {
       variants: [
         { when: { option: 'type', equals: 'mssql' }, fix: 'set `requestTimeout: 5000` in the options' },
         { when: { option: 'type', equals: 'mongodb' }, fix: 'set `socketTimeoutMS: 10000` in the options' },
-        { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('the known timeouts are for other databases') },
+        { when: { option: 'type', oneOf: ['oracle', 'sap', 'spanner'] }, ...timerRace('no timeout option is known for this database') },
       ],
       processDefaults: pgDefaults,
     },
@@ -185,7 +185,7 @@ export default {
       },
       options: [mysqlTimeout, ...waits.options],
       ...mysqlAdvice('the options'),
-      variants: [{ when: { option: 'type', equals: 'aurora-mysql' }, ...timerRace('the known timeouts are for other drivers') }],
+      variants: [{ when: { option: 'type', equals: 'aurora-mysql' }, ...timerRace('no timeout option is known for this driver') }],
     },
   },
   hooks: {

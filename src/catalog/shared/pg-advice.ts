@@ -129,4 +129,4 @@ export const onlyMysqlDriver: Condition = {
 };
 
 /** Replaces the options of pg, which MySQL's drivers do not have. */
-export const mysqlVariant = { when: onlyMysqlDriver, ...timerRace('the known timeouts are for other databases') };
+export const mysqlVariant = { when: onlyMysqlDriver, ...timerRace('no timeout option is known for this database') };

@@ -5,7 +5,7 @@ const NONE_KNOWN = 'no timeout option is known';
 /** Why a race is advised. It claims only what is known of the version that was checked. */
 export function describeNoSafeOption(reason: string, checked: string | undefined): string {
   const version = checked === undefined ? '' : ` in version ${checked}`;
-  return reason === NONE_KNOWN ? `${reason}${version}` : `no safe option is known${version}, because ${reason}`;
+  return reason.startsWith(NONE_KNOWN) ? `${reason}${version}` : `no safe option is known${version}, because ${reason}`;
 }
 
 export const raceNote: Note = { tag: 'race', text: '`Promise.race` does not cancel the request, so it may still succeed.' };
