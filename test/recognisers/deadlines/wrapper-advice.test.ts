@@ -42,7 +42,7 @@ test.each<[string, string, string]>([
   [
     'the helper itself, if its option takes no limit',
     `import axios from 'axios'; const get = (url, options = {}) => axios.get(url, { cancelToken: options.cancelToken }); get('x', {});`,
-    'in `get`, set `timeout: 5000` in the config',
+    'at a.ts:1, set `timeout: 5000` in the config',
   ],
   [
     'forwarded options',

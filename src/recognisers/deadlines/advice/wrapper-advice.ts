@@ -1,7 +1,7 @@
 /** Words the advice for a caller of a wrapper, naming the argument that takes the timeout. */
 import { advisedMs, withDuration, type Advice } from '../../../catalog/index.ts';
 import { SIGNAL_WORD } from '../../../link/heuristics/index.ts';
-import { contains, enclosing } from '../../../link/ir/index.ts';
+import { contains, enclosing, locate } from '../../../link/ir/index.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/index.ts';
 import type { Forwarded } from '../wrappers/forwarding.ts';
@@ -27,6 +27,11 @@ export function remedyForCaller(caller: WrapperCall, wrapped: WrappedCall, advic
   const { name, isRetried } = caller;
   const wording = wordingForCaller(caller, wrapped, advice);
   const ms = advisedMs(advice.fix);
+  if (wording === undefined) {
+    const { path, start } = locate(wrapped.ref.unit, wrapped.ref.call.span);
+    const fix = `at ${path}:${start.line}, ${advice.fix.replace('this call', 'the remote call')}`;
+    return { ...remedy, fix, ...(isRetried && { retriedIn: name }) };
+  }
   if (!isRetried || !wording.includes('AbortSignal.timeout')) return { ...remedy, fix: withDuration(wording, ms) };
   // After a timeout, a shared signal aborts every later attempt.
   const fix = `give each attempt inside \`${name}\` a new \`AbortSignal.timeout(${ms})\` when no signal is passed, and let slow callers pass a longer limit`;
@@ -47,8 +52,12 @@ export function retriesRequest(program: Program, wrapped: readonly WrappedCall[]
   return wrapped.some(({ forwarded }) => isRetried(forwarded));
 }
 
-/** "pass a duration as `timeout`, the sixth argument of `getJson`", "set `timeout: 5000` in the options, passed through `getJson`". */
-function wordingForCaller({ name: wrapper, passesSignal }: WrapperCall, { facts, parameter }: WrappedCall, { fix }: Advice): string {
+/** Such as "pass a duration as `timeout`, the sixth argument of `getJson`". Undefined if no argument can carry a timeout. */
+function wordingForCaller(
+  { name: wrapper, passesSignal }: WrapperCall,
+  { facts, parameter }: WrappedCall,
+  { fix }: Advice,
+): string | undefined {
   if (parameter === undefined) return `${fix}, passed through \`${wrapper}\``;
   const position = `the ${ORDINALS[parameter.index] ?? 'last'} argument of \`${wrapper}\``;
   const valueFor = (name = '', type = ''): string =>
@@ -61,7 +70,7 @@ function wordingForCaller({ name: wrapper, passesSignal }: WrapperCall, { facts,
     if (listed !== undefined && isNamed) return `${fix}, through ${position}`;
     if (option === 'fetch') return `pass a function whose requests time out after 5000 ms as \`fetch\` in ${position}`;
     const takesLimit = listed === undefined || (parameter.path.length === 1 && ['duration', 'abort-signal'].includes(listed.form));
-    if (!takesLimit) return `in \`${wrapper}\`, ${fix}`;
+    if (!takesLimit) return undefined;
     return `pass ${valueFor(option)} as \`${option}\` in ${position}`;
   }
   const { name, type } = parameter.unit.function(parameter.function)?.parameters[parameter.index] ?? {};
