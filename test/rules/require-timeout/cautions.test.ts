@@ -142,7 +142,7 @@ it.each([
   const helper = 'const send = (path, method) => fetch(`https://depot.io${path}`, { method });';
   const { fix } = await findingIn(`${helper} ${run(`await send('/a', 'GET'); await send(${path}, 'POST');`)}`);
   expect(fix).toContain('30000');
-  expect(fix?.includes('raise the timeout')).toBe(!isSure);
+  expect(fix?.includes('Raise the timeout')).toBe(!isSure);
 });
 
 it.each([

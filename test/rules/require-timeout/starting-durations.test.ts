@@ -27,7 +27,7 @@ describe('a call whose duration would be a guess', () => {
   ])('gets one to start from, and no edit: %s', async (call, ms, slow) => {
     const code = inFunction(`return await ${call};`);
     const text = await said({}, code);
-    expect(text).toContain(`AbortSignal.timeout(${ms})\` to this call, and raise the timeout if ${slow} can take longer.`);
+    expect(text).toContain(`AbortSignal.timeout(${ms})\` to this call. Raise the timeout if ${slow} can take longer.`);
     expect(text).not.toContain('looks like');
     expect((await fixed(code, '--unsafe')).code).toBe(code);
   });
