@@ -15,19 +15,29 @@ const questions = (text: string) => text.match(/(?<=^ {2})[a-z-]+(?= \d\?$)/gm);
 const shown = (openHotspots: readonly ReviewedHotspot[]) => questions(toTerminal(checkReport({}), { ...options, openHotspots }));
 const hotspots = (...sources: readonly Source[]) => sources.map((source, index) => hotspot(source, index));
 
-it('shows payments, repeated writes and fan-out first', () => {
+it('shows redelivered writes, payments and fan-out first', () => {
   expect(shown(hotspots('clock-key', 'lock-write', 'consumer-write', 'unknown-fanout', 'keyless-payment'))).toEqual([
-    'keyless-payment',
     'consumer-write',
+    'keyless-payment',
     'unknown-fanout',
   ]);
 });
 
 it('shows at most one of the kinds that are seldom useful, and that last', () => {
-  expect(shown(hotspots('clock-order', 'clock-key', 'transaction-await', 'unused-code', 'url-timeout'))).toEqual([
+  expect(shown(hotspots('clock-order', 'clock-key', 'failure-pause', 'unused-code', 'url-timeout'))).toEqual([
     'url-timeout',
     'clock-order',
   ]);
+});
+
+it('ranks a retried write and an await in a transaction with the ordinary kinds', () => {
+  const given = hotspots('failure-pause', 'transaction-await', 'retried-write', 'unknown-fanout');
+  expect(shown(given)).toEqual(['unknown-fanout', 'transaction-await', 'retried-write']);
+});
+
+it('shows redelivered writes beside findings that fail the run', () => {
+  const openHotspots = hotspots('retried-write', 'consumer-write', 'unknown-fanout');
+  expect(questions(toTerminal(checkReport({}), { ...options, openHotspots, blocks: true }))).toEqual(['consumer-write']);
 });
 
 it('never shows one sentence twice', () => {

@@ -6,10 +6,8 @@ const SHOWN = 3;
 
 type Group = readonly [ReviewedHotspot, ...ReviewedHotspot[]];
 
-/** Readers found about half of these useful: payments, repeated writes and fan-out. */
-const FIRST: readonly ReviewedHotspot['source'][] = ['keyless-payment', 'consumer-write', 'retried-write', 'unknown-fanout'];
-/** Readers found one of 27 useful. */
-const LAST: readonly ReviewedHotspot['source'][] = ['clock-order', 'clock-key', 'transaction-await', 'unused-code'];
+/** The kinds that were seldom useful. */
+const LAST: readonly ReviewedHotspot['source'][] = ['clock-order', 'clock-key', 'failure-pause', 'unused-code'];
 
 export function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly Group[] {
   return [...groupBy(hotspots, ({ cause, fingerprint }) => cause ?? fingerprint).values()];
@@ -18,10 +16,11 @@ export function groupByCause(hotspots: readonly ReviewedHotspot[]): readonly Gro
 /** No two say the same, and at most one is of a kind that is seldom useful. Within each tier, the given order stays. */
 export function firstHotspots(hotspots: readonly ReviewedHotspot[]): readonly Group[] {
   const tierOf = ([{ source, rule, repeats }]: Group): number => {
+    if (source === 'consumer-write') return -1;
     if (source === 'clock-key' && rule === 'require-idempotency-key') return 1;
     if (LAST.includes(source)) return 3;
     if (source === 'keyless-payment' || repeats?.kind === 'payment') return 0;
-    return FIRST.includes(source) ? 1 : 2;
+    return source === 'unknown-fanout' ? 1 : 2;
   };
   const distinct = [...groupBy(groupByCause(hotspots), ([{ question }]) => question).values()].map(([first]) => first);
   const ordered = distinct.sort((a, b) => tierOf(a) - tierOf(b));

@@ -67,7 +67,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   return `${[...blocks, ...fixFirstBlock(report, palette, options), summary.join('\n')].join('\n\n')}\n`;
 }
 
-/** Those that nobody asked for. They would distract from findings that fail the run, unless they concern money. */
+/** Those that nobody asked for. They would distract from findings that fail the run, unless they concern money or a redelivery. */
 function hotspotsToPrint(
   open: readonly ReviewedHotspot[],
   { baselined }: Summary,
@@ -75,7 +75,7 @@ function hotspotsToPrint(
 ): readonly (readonly ReviewedHotspot[])[] {
   if (long) return groupByCause(open);
   if (baselined !== undefined) return [];
-  return firstHotspots(blocks ? open.filter(({ stakes }) => stakes === 'money') : open);
+  return firstHotspots(blocks ? open.filter(({ stakes, source }) => stakes === 'money' || source === 'consumer-write') : open);
 }
 
 /** Someone who has just written a fault would otherwise wonder why the run passes. */
