@@ -105,7 +105,8 @@ it.each([
   const root = shop(FAULTS[0].repeat(5) + FAULTS[1].replaceAll('failures', field));
   expect((await reviewOf(root)).pageAgenda.map(({ id }) => id).filter((id) => ids.includes(id))).toEqual(ids);
   const { stdout } = await fallacies(root, 'check', '--preset', 'all');
-  expect(/Fix first\n.+no-lost-update/.test(stdout)).toBe(field === 'balance');
+  const leading = stdout.split('Fix first\n').at(-1) ?? '';
+  expect(/^.+no-lost-update/.test(leading)).toBe(field === 'balance');
 });
 
 it.each([

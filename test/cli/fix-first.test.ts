@@ -33,16 +33,20 @@ const copies = (name: string, count: number, code: string) =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`src/${name}${index}.js`, code]));
 const project = (files: Record<string, string>) => scratch({ 'package.json': '{}', ...files });
 const output = async (root: string, ...flags: string[]) => (await fallacies(root, 'check', ...flags)).stdout;
-const firstFixes = (text: string) => text.split('\nFix first\n')[1]?.split('\n\n')[0].split('\n') ?? [];
+/** The list in the CI summary, which always has it. */
+async function firstFixes(root: string, ...flags: string[]): Promise<readonly string[]> {
+  await output(root, ...flags, '--summary-file', 'summary.md');
+  return readFileSync(join(root, 'summary.md'), 'utf8').match(/^\d\. .*/gm) ?? [];
+}
 
 describe('Fix first', () => {
   const files = { ...copies('a', 2, LOOKUP), 'src/lock.js': LOCK_HELPER, ...copies('note', 4, LOCK_CALLER), 'src/pay.js': CHARGE };
 
   it('names three cures: money, then lost work, then a hung request', async () => {
-    expect(firstFixes(await output(project(files)))).toEqual([
-      expect.stringMatching(/^ {2}1\. src\/pay.js:\S+ {2}require-idempotency-key {2}\w/),
-      expect.stringMatching(/^ {2}2\. src\/note0.js:\S+ {2}require-fencing {2}.+ \(and 3 more\)$/),
-      expect.stringMatching(/^ {2}3\. src\/a0.js:\S+ {2}require-timeout {2}\w/),
+    expect(await firstFixes(project(files))).toEqual([
+      expect.stringMatching(/^1\. `src\/pay.js:\S+ require-idempotency-key: \w/),
+      expect.stringMatching(/^2\. `src\/note0.js:\S+ require-fencing: .+ \(and 3 more\)$/),
+      expect.stringMatching(/^3\. `src\/a0.js:\S+ require-timeout: \w/),
     ]);
   });
 
@@ -53,7 +57,7 @@ describe('Fix first', () => {
         await db.${table}.update({ where: { id }, data: { ${field}: row.${field} + 1 } });
       }`;
     const root = project({ ...copies('a', 4, add('user', 'visits')), 'src/b.js': add('user', 'likes'), 'src/c.js': add('page', 'visits') });
-    expect(firstFixes(await output(root, '--preset', 'strict'))).toEqual([
+    expect(await firstFixes(root, '--preset', 'strict')).toEqual([
       expect.stringMatching(/a0.js.+\(and 4 more\)$/),
       expect.stringMatching(/b.js.+update$/),
     ]);
@@ -61,7 +65,7 @@ describe('Fix first', () => {
 
   it('puts a higher severity above higher stakes', async () => {
     const settings = JSON.stringify({ rules: { 'require-idempotency-key': { maxSeverity: 'medium' } } });
-    expect(firstFixes(await output(project({ ...files, ...copies('a', 3, LOOKUP), 'fallacies.config.json': settings }))).at(-1)).toContain(
+    expect((await firstFixes(project({ ...files, ...copies('a', 3, LOOKUP), 'fallacies.config.json': settings }))).at(-1)).toContain(
       'src/pay.js',
     );
   });
@@ -76,8 +80,8 @@ describe('Fix first', () => {
 
   it('needs more than five open findings', async () => {
     const ignored = `// fallacies-ignore-next-line require-timeout -- The caller has a deadline.\n${LOOKUP}`;
-    expect(firstFixes(await output(project({ ...copies('a', 5, LOOKUP), 'src/b.js': ignored })))).toEqual([]);
-    expect(firstFixes(await output(project(copies('a', 6, LOOKUP))))).toEqual([expect.stringMatching(/a0.js.+\(and 5 more\)$/)]);
+    expect(await firstFixes(project({ ...copies('a', 5, LOOKUP), 'src/b.js': ignored }))).toEqual([]);
+    expect(await firstFixes(project(copies('a', 6, LOOKUP)))).toEqual([expect.stringMatching(/a0.js.+\(and 5 more\)$/)]);
   });
 
   it('joins the packages that need the same cure', async () => {
@@ -87,17 +91,24 @@ describe('Fix first', () => {
         [`${name}/main.js`, LOOKUP],
       ]),
     );
-    expect(firstFixes(await output(project(packages)))).toHaveLength(1);
+    expect(await firstFixes(project(packages))).toHaveLength(1);
   });
 
   it('leaves out low findings', async () => {
     const settings = JSON.stringify({ rules: { 'require-timeout': { maxSeverity: 'low' } } });
     const root = project({ ...copies('a', 6, LOOKUP), 'src/pay.js': CHARGE, 'fallacies.config.json': settings });
-    expect(firstFixes(await output(root))).toEqual([expect.stringContaining('src/pay.js')]);
+    expect(await firstFixes(root)).toEqual([expect.stringContaining('src/pay.js')]);
   });
 
-  it('leaves out what the baseline accepts, and is absent with --quiet', async () => {
-    const root = project(files);
+  it('is not in the terminal if it would repeat the first entries', async () => {
+    expect(await output(project(files))).not.toContain('Fix first');
+  });
+
+  it('is in the terminal if it has another order, but not with --quiet or for what the baseline accepts', async () => {
+    const insecure = "import https from 'node:https';\nexport const agent = new https.Agent({ rejectUnauthorized: false });\n";
+    const settings = JSON.stringify({ rules: { 'require-timeout': { maxSeverity: 'medium' } } });
+    const root = project({ ...copies('a', 5, LOOKUP), 'src/tls.js': insecure, 'fallacies.config.json': settings });
+    expect(await output(root)).toMatch(/^src\/tls\.js[^]+\nFix first\n {2}1\. src\/a0.js.+\(and 4 more\)\n {2}2\. src\/tls\.js/);
     expect(await output(root, '--quiet')).not.toContain('Fix first');
     await fallacies(root, 'baseline');
     expect(await output(root)).not.toContain('Fix first');

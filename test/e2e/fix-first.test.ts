@@ -4,8 +4,9 @@ import { installCli, runInstalled } from '../support/installed-cli.ts';
 
 beforeAll(installCli);
 
-it('ends a check with three findings to fix first, from the cache too', () => {
+it('repeats no entries as findings to fix first, from the cache too', () => {
   const fresh = runInstalled(demo, ['check']);
-  expect(fresh.stdout).toMatch(/\nFix first\n {2}1\. .+\n {2}2\. .+\n {2}3\. .+\n\n/);
+  expect(fresh.stdout).toContain('\nFailed: ');
+  expect(fresh.stdout).not.toContain('Fix first');
   expect(runInstalled(demo, ['check'])).toEqual(fresh);
 });

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
 import type { CheckReport, Summary, UnknownSite } from './check-report.ts';
-import { findingsOf } from './entries.ts';
+import { entriesOf, findingsOf, openFindings } from './entries.ts';
 import { firstHotspots, groupByCause } from './first-hotspots.ts';
 import { fixFirst } from './fix-first.ts';
 import { count } from '../markdown-text.ts';
@@ -94,11 +94,16 @@ function isSilentWithMostSkipped(summary: Summary): boolean {
   return skipped.reduce((sum, [, files]) => sum + files, 0) > filesJudged;
 }
 
+/** Absent if it would name the lines of the first entries, in their order. */
 function fixFirstBlock(report: CheckReport, palette: Palette, { width, details }: EntryOptions): readonly string[] {
-  const lines = fixFirst(report, details).map(({ finding, reason }, index) =>
+  const lineOf = ({ location }: Finding): string => `${location.path}:${location.start.line}`;
+  const leading = [...new Set(entriesOf(openFindings(report), details).map(({ findings }) => lineOf(findings[0])))];
+  const first = fixFirst(report, details);
+  if (first.every(({ finding }, index) => lineOf(finding) === leading[index])) return [];
+  const lines = first.map(({ finding, reason }, index) =>
     wrap(`  ${index + 1}. ${palette.underline(placeText(placeOf(finding)))}  ${finding.rule}  ${visible(reason)}`, width, '     '),
   );
-  return lines.length === 0 ? [] : [[palette.bold('Fix first'), ...lines].join('\n')];
+  return [[palette.bold('Fix first'), ...lines].join('\n')];
 }
 
 function line(finding: Finding, palette: Palette): string {
