@@ -33,7 +33,19 @@ describe('missing timeouts in the terminal', () => {
     const call = (name: string, options: string) => `export const ${name} = () => fetch('https://api.acme.dev/a', { ${options} });\n`;
     const output = await run(service({ 'a.js': call('get', 'timeout: 6000') + call('add', "method: 'POST', timeout: 6000") }), 'check');
     expect(output.match(/^ {2}plus /gm)).toHaveLength(1);
-    expect(output.match(/A timed-out write.*/g)).toEqual([expect.stringContaining('This concerns a.js:2.')]);
+    expect(output.match(/.*\n.*A timed-out write/g)).toEqual([expect.stringMatching(/also a\.js:2:\d+\n +Note on this place: /)]);
+  });
+
+  it('are one entry if only the position of the argument or the hint on the duration differs', async () => {
+    const call = (code: string) => `import axios from 'axios';\nexport const run = (url, body) => axios.${code};\n`;
+    const files = {
+      'a.js': call("get('https://a.acme.dev/a')"),
+      'b.js': call("put('https://a.acme.dev/a', {})"),
+      'c.js': call('post(url, {})'),
+    };
+    const output = await run(service(files), 'check');
+    expect(output.match(/^ {2}fix .*/gm)).toEqual([expect.stringContaining('Set `timeout: 30000` in the config. Adjust it')]);
+    expect(await run(service(files), 'check', '--long')).toMatch(/second argument[^]*third argument|third argument[^]*second argument/);
   });
 
   it('sets payments, streams and slow calls apart', async () => {

@@ -60,7 +60,7 @@ describe('the terminal report', () => {
 `);
   });
 
-  it('gives each fix one entry, with its reason, and each caution once with its places', () => {
+  it('gives each fix one entry, with its reason, and puts each caution beside its places', () => {
     const related = [{ location: at('src/http.ts', 1), message: 'the client' }];
     const merged = {
       location: at('src/d.ts', 9),
@@ -78,15 +78,19 @@ describe('the terminal report', () => {
         finding('require-timeout', at('src/e.ts', 1), { ...parts, related: [{ ...merged, location: at('src/e.ts', 9) }] }),
       ],
     });
-    expect(found).toContain(
-      '  note Mind the payment. This concerns a.ts:1 and b.ts:1.\n  note Mind the stream. This concerns b.ts:1 and d.ts:1.\n',
-    );
-    expect(found).toContain('  also src/b.ts:1:3\n       src/d.ts:1:3\n       src/e.ts:1:3\n');
+    expect(found).toContain(`  note Here: Mind the payment.
+  also src/b.ts:1:3
+         Note on this place: Mind the payment.
+         Note on this place: Mind the stream.
+       src/d.ts:1:3
+         Note on this place: Mind the stream.
+       src/e.ts:1:3
+`);
     expect(found).toMatch(/^src\/c.ts:1:3 [^]+ {2}fix {2}Pass `signal`\./m);
     const times = ['Mind the payment.', 'Mind the stream.', 'It hangs.', 'Pass `timeout`.', 'Use an outbox.'].map(
       (part) => found.split(part).length - 1,
     );
-    expect(times).toEqual([1, 1, 2, 1, 1]);
+    expect(times).toEqual([2, 2, 2, 1, 1]);
   });
 
   it('counts by severity, files, suppressed and unknown in its last line', () => {

@@ -88,6 +88,8 @@ export interface TimeoutGroup {
   readonly packageDirectory: string;
   /** The advised duration. */
   readonly ms?: number;
+  /** The fix without what differs between calls: the position of the argument, and the hint on the duration. */
+  readonly cure?: string;
   /** How one helper can serve all such calls of the library. */
   readonly helper?: string;
   /** One action that is right for every finding that has it. Absent if this call needs the finding's own fix. */

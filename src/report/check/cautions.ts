@@ -11,21 +11,37 @@ interface Line {
   readonly line: number;
 }
 
-export function cautionsOf({ findings }: Entry, details: FindingDetails = new Map()): readonly string[] {
-  const all = findings.flatMap((finding) =>
-    [...new Set([finding, ...finding.related].flatMap(({ notes = [] }) => notes))].map((text) => {
-      const general = details.get(finding)?.cautions?.find((note) => note.text === text)?.general;
-      return { finding, text: general?.text ?? text, elsewhere: general?.at };
-    }),
-  );
+/** Places of one entry that have the same cautions, beyond those that all its places have. */
+export interface NotedPlaces {
+  readonly findings: Entry['findings'];
+  readonly notes: readonly string[];
+}
+
+/** The first group starts with the entry's first finding. */
+export function cautionsOf(
+  { findings }: Entry,
+  details: FindingDetails = new Map(),
+): { readonly common: readonly string[]; readonly groups: readonly NotedPlaces[] } {
+  const cautionsAt = (finding: Finding): readonly { readonly text: string; readonly at?: Line | undefined }[] =>
+    [...new Set([finding, ...finding.related].flatMap(({ notes = [] }) => notes))].map(
+      (text) => details.get(finding)?.cautions?.find((note) => note.text === text)?.general ?? { text },
+    );
+  const textsAt = (finding: Finding): readonly string[] => [...new Set(cautionsAt(finding).map(({ text }) => text))];
   const nameOf = shortNames(findings);
-  return [...groupBy(all, ({ text }) => text)].map(([text, same]) => {
-    const lines = same.map(({ finding: { location }, elsewhere }) => elsewhere ?? { path: location.path, line: location.start.line });
-    const places = listOf(lines, nameOf);
-    if (text.includes(PLACE)) return text.replaceAll(PLACE, () => places);
-    const concernsAll = same.length === findings.length && same.every(({ elsewhere }) => elsewhere === undefined);
-    return concernsAll ? text : `${text} This concerns ${places}.`;
-  });
+  const worded = (text: string, same: readonly Finding[]): string => {
+    const lines = same.flatMap(cautionsAt).flatMap((caution) => (caution.text === text ? (caution.at ?? []) : []));
+    if (lines.length === 0) return text;
+    return (text.includes(PLACE) ? text : `${text} This concerns ${PLACE}.`).replaceAll(PLACE, () => listOf(lines, nameOf));
+  };
+  const common = textsAt(findings[0]).filter((text) => findings.every((finding) => textsAt(finding).includes(text)));
+  const ownAt = (finding: Finding): readonly string[] => textsAt(finding).filter((text) => !common.includes(text));
+  return {
+    common: common.map((text) => worded(text, findings)),
+    groups: [...groupBy(findings, (finding) => ownAt(finding).join('\n')).values()].map((same) => ({
+      findings: same,
+      notes: ownAt(same[0]).map((text) => worded(text, same)),
+    })),
+  };
 }
 
 /** The findings of other rules that have the same cause, each with its own fix. Their cautions are among the entry's. */

@@ -35,23 +35,27 @@ export function openFindings(report: CheckReport): readonly Finding[] {
   return report.causes.flatMap((cause) => findingsOf(cause, report)).sort(bySeverity);
 }
 
-/** Findings of one rule and library share an entry if their fix is the same. The given order stays. */
+/** Findings of one rule and library share an entry if their cure is the same. The given order stays. */
 export function entriesOf(findings: readonly Finding[], details: FindingDetails = new Map()): readonly Entry[] {
-  const fixOf = commonFixes(findings, details);
+  const adviserOf = advisers(findings, details);
+  const cureOf = (finding: Finding): string | undefined => details.get(adviserOf(finding))?.timeoutGroup?.cure ?? adviserOf(finding).fix;
   const keyOf = (finding: Finding): string =>
-    [finding.rule, details.get(finding)?.timeoutGroup?.library, fixOf(finding) ?? finding.message].join('\n');
-  return [...groupBy(findings, keyOf).values()].map((same) => ({ findings: same, fix: fixOf(same[0]) }));
+    [finding.rule, details.get(finding)?.timeoutGroup?.library, cureOf(finding) ?? finding.message].join('\n');
+  return [...groupBy(findings, keyOf).values()].map((same) => {
+    const { fix } = adviserOf(same[0]);
+    return { findings: same, fix: same.every((finding) => adviserOf(finding).fix === fix) ? fix : cureOf(same[0]) };
+  });
 }
 
-/** A timeout that is set once for several calls has one duration. The longest cuts none of them. */
-function commonFixes(findings: readonly Finding[], details: FindingDetails): (finding: Finding) => string | undefined {
+/** Whose fix a finding takes. A timeout that is set once for several calls has one duration. The longest cuts none of them. */
+function advisers(findings: readonly Finding[], details: FindingDetails): (finding: Finding) => Finding {
   const settingOf = (finding: Finding): string | undefined => details.get(finding)?.timeoutGroup && details.get(finding)?.sharedFix;
   const msOf = (finding: Finding): number => details.get(finding)?.timeoutGroup?.ms ?? 0;
   const shortestFirst = findings.filter((finding) => settingOf(finding) !== undefined).sort((a, b) => msOf(a) - msOf(b));
   const longest = new Map(shortestFirst.map((finding) => [settingOf(finding), finding]));
   return (finding) => {
     const other = longest.get(settingOf(finding)) ?? finding;
-    return msOf(other) > msOf(finding) ? other.fix : finding.fix;
+    return msOf(other) > msOf(finding) ? other : finding;
   };
 }
 

@@ -22,7 +22,7 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
   const edit = suggest?.together === undefined && changes !== undefined ? asSingleInsertion(changes) : undefined;
   return {
     ...withoutEdit(advice),
-    ...(callee && { fix: withConfigPosition(program, ref, callee.operation, advice) }),
+    ...(callee && withConfigPosition(program, ref, callee.operation, advice)),
     ...callTimingAt(program, facts, ref),
     ...(changes && { changes, editForm: editFormAt(program, facts, ref) }),
     ...(edit && { edit }),
@@ -30,11 +30,18 @@ export function remedyFor(program: Program, facts: DeadlineFacts, ref: CallRef, 
 }
 
 /** `axios.post(url, data, config)` takes two objects, so the advice says which is the config. */
-function withConfigPosition(program: Program, ref: CallRef, operation: Operation, { fix, suggest }: Advice): string {
-  if (operation.is !== 'remote-call' || !fix.endsWith(' in the config')) return fix;
+function withConfigPosition(
+  program: Program,
+  ref: CallRef,
+  operation: Operation,
+  { fix, suggest }: Advice,
+): Pick<Remedy, 'fix' | 'position'> {
+  if (operation.is !== 'remote-call' || !fix.endsWith(' in the config')) return { fix };
   const position = optionsPosition(program, ref, operation, suggest?.argument);
   const ordinal = position === undefined ? undefined : ['first', 'second', 'third'][position];
-  return ordinal === undefined ? fix : `${fix}, the ${ordinal} argument of this call`;
+  if (ordinal === undefined) return { fix };
+  const clause = `, the ${ordinal} argument of this call`;
+  return { fix: fix + clause, position: clause };
 }
 
 /** Replaces the remedy's `changes`. Also drops `edit`, because its consumers would write their own duration and show no warning. */
