@@ -18,7 +18,7 @@ const BOTH = { 'a.js': READ, 'b.js': INSECURE };
 const WITHOUT_COMMANDS = [
   'Failed: 1 finding of medium severity or higher fails the run.',
   'Fix it as advised.',
-  'If it is wrong or harmless, put this comment above its line, with your reason:',
+  'If it is wrong, harmless or old, put this comment above its line, with your reason:',
   '// fallacies-ignore-next-line no-insecure-transport -- REASON',
 ];
 
@@ -41,9 +41,9 @@ describe('the last lines of check', () => {
       code: 1,
       lines: [
         'Failed: 2 findings of medium severity or higher fail the run.',
-        'Fix them as advised. This closes up to 1 finding. Preview the edits with --dry-run:',
+        'Fix them as advised. The command below closes up to 1 finding. Add --dry-run to preview the edits:',
         'npx --no-install fallacies fix a.js',
-        'If one is wrong or harmless, put such a comment for its rule above its line, with your reason:',
+        'If one is wrong, harmless or old, put such a comment for its rule above its line, with your reason:',
         '// fallacies-ignore-next-line require-timeout -- REASON',
         '// fallacies-ignore-next-line no-insecure-transport -- REASON',
         'Or accept all current findings, so that only new ones fail, and commit the file that this writes:',

@@ -43,9 +43,10 @@ function fixStep(findings: number, fix: WaysOut['fix']): Step {
   const { command, safe, unsafe, editsOlder } = fix;
   const more = safe > 0 && unsafe > 0 ? `, or up to ${safe + unsafe} with --unsafe` : '';
   const older = editsOlder ? ', and may edit older findings too' : '';
-  const review = unsafe > 0 ? 'Unsafe edits can fail healthy calls, so preview them' : 'Preview the edits';
+  const review =
+    unsafe > 0 ? 'Unsafe edits can fail healthy calls, so add --dry-run to preview them' : 'Add --dry-run to preview the edits';
   return {
-    text: `${byHand} This closes up to ${count(safe || unsafe, 'finding')}${more}${older}. ${review} with --dry-run:`,
+    text: `${byHand} The command below closes up to ${count(safe || unsafe, 'finding')}${more}${older}. ${review}:`,
     code: [command],
   };
 }
@@ -54,7 +55,7 @@ function ignoreStep(findings: readonly Finding[], place: string): Step {
   const rules = [...new Set(findings.map(({ rule }) => rule))];
   const comment = rules.length === 1 ? 'this comment' : 'such a comment for its rule';
   return {
-    text: `If ${findings.length === 1 ? 'it' : 'one'} is wrong or harmless, put ${comment} above ${place}, with your reason:`,
+    text: `If ${findings.length === 1 ? 'it' : 'one'} is wrong, harmless or old, put ${comment} above ${place}, with your reason:`,
     code: rules.slice(0, MAX_COMMENTS).map((rule) => `// fallacies-ignore-next-line ${rule} -- REASON`),
   };
 }
