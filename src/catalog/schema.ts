@@ -55,8 +55,6 @@ export interface LibraryFacts {
   readonly title: string;
   /** The title where it is used without an import: each runtime has its own implementation of a global. */
   readonly globalTitle?: string;
-  /** The `name` of the error when an `AbortSignal.timeout` fires. Without it, the library may wrap that error in its own. */
-  readonly signalTimeoutError?: string;
   /** npm packages that export it, or node built-ins (`node:http`); a trailing `*` is any ending (`@aws-sdk/client-*`); empty for globals alone. */
   readonly packages: readonly string[];
   /** Semver range that this entry holds for; absent: every version. */

@@ -125,9 +125,7 @@ const abortEachCall = (ms: number) => ({
   unless: { option: 'maxAttempts', equals: 1 },
   fix: `pass \`{ abortSignal: AbortSignal.timeout(${ms}) }\` as the second argument of each call on this client`,
 });
-const resent = { tag: 'aws retries', text: 'The SDK repeats a request that times out, so pass a shorter `abortSignal` with any write that must arrive once.' };
-const poll = { tag: 'sqs poll', text: 'If this client long-polls, keep the timeout above the `WaitTimeSeconds` of its polls.' };
-const retried = { attempts: 'configured', notes: [resent], forWrites: abortEachCall(30_000) } as const;
+const retried = { attempts: 'configured', forWrites: abortEachCall(30_000) } as const;
 
 const invokeOnce = (handler: string) => ({
   attempts: 1 as const,
@@ -210,8 +208,7 @@ export default {
       ...client,
       attempts: 'configured',
       longPoll: { method: 'receiveMessage', command: 'receiving', option: 'WaitTimeSeconds', mostSeconds: 20 },
-      notes: [poll, resent],
-      forWrites: { ...retried.forWrites, notes: [poll] },
+      forWrites: retried.forWrites,
     },
     slow: { ...client, fix: `set \`${http1Handler(120_000)}\` in the config`, forWrites: abortEachCall(120_000), transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
     models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },

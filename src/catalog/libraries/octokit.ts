@@ -11,10 +11,6 @@ const ofApp = [{ kind: 'source', version: '16.1.5', file: '@octokit/app/dist-src
 
 /** plugin-retry repeats a request after a TimeoutError, but not after an AbortError. */
 const timedRequest = 'request: { fetch: async (url, init) => { try { const response = await fetch(url, { ...init, signal: init.signal ?? AbortSignal.timeout(5000) }); await response.clone().arrayBuffer(); return response; } catch (error) { throw error instanceof DOMException ? new DOMException(error.message, "AbortError") : error; } } }';
-const timedNotes = [
-  { tag: 'empty data', inFix: true, text: 'Keep the call of `arrayBuffer`: without it, a timeout during the body gives empty `data`, and `paginate` omits the page. That call holds a streamed download in memory.' },
-  { tag: 'abort error', inFix: true, text: 'The `AbortError` keeps the retry plugin from repeating a slow write.' },
-] as const;
 
 export default {
   id: 'octokit',
@@ -59,7 +55,6 @@ export default {
       byDefault: { kind: 'none', says: 'the fetch underneath gives up only after 300 s', on: 'node', evidence: ofApp },
       options: [{ path: 'Octokit', at: 'client', form: 'function', coverage: 'call', evidence: ofApp }],
       fix: `set \`Octokit: Octokit.defaults({ ${timedRequest.replace('5000', '10000')} })\` in the options`,
-      notes: timedNotes,
       attempts: 1,
     }),
     client: withFirstVersion({ package: '@octokit/request', option: 'request.fetch', version: '2.4.0', file: '@octokit/request/lib/request.js' }, {
@@ -109,7 +104,6 @@ export default {
         },
       ],
       fix: `set \`${timedRequest}\` in the options of the client`,
-      notes: timedNotes,
       attempts: 1,
     }),
   },
@@ -160,5 +154,7 @@ export default {
     'A signal that fires while the body is read resolves with status 200, as if the response had come.',
     'paginate and paginate.iterator ignore the request options of their call, a signal included.',
     'A JSON body that is cut off resolves with data "" and status 200.',
+    'The advised fetch calls arrayBuffer, or a timeout during the body would give empty data and paginate would omit the page. That call holds a streamed download in memory.',
+    'The advised fetch throws an AbortError, which keeps plugin-retry from repeating a slow write.',
   ],
 } as const satisfies LibraryFacts;

@@ -61,7 +61,6 @@ export default {
   packages: ['undici'],
   category: 'http',
   checked: '8.12.4',
-  signalTimeoutError: 'TimeoutError',
   exports: {
     fetch: 'fetch',
     Request: 'Request',

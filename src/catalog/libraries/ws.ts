@@ -51,7 +51,6 @@ export default {
       notes: [
         { tag: 'error event', inFix: true, text: 'The timeout arrives as an `error` event: listen for it, or the process exits, and reject whatever waits for `open`.' },
         { tag: 'ping', text: 'The option covers only the handshake: also ping from a timer, and terminate the socket without a pong.' },
-        { tag: 'login', text: 'A login after `open` needs its own timer.' },
       ],
     }),
   },

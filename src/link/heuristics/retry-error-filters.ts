@@ -65,9 +65,3 @@ export const NO_RESPONSE_ERROR = heuristic(
   ['ECONNRESET', 'AbortError'],
   ['ERR_BAD_REQUEST'],
 );
-/** A class, code or predicate for a failure of the network. `fetch` fails with a `TypeError`. */
-export const NETWORK_ERROR = heuristic(
-  /^(?:TypeError|FetchError|DOMException|fetch failed)$|^UND_ERR|UNREACH$|(?:network|connection|timeout|abort)_?error/i,
-  ['TypeError', 'isNetworkError', 'EHOSTUNREACH'],
-  ['ZodError', 'isAxiosError'],
-);

@@ -23,7 +23,7 @@ import {
 } from '../../models/side-effects/index.ts';
 
 /** A read, a log row, a message, or a note that the outcome is open. `earlier` are the writes before the request, if they are known. */
-export function undoesNothing(program: Program, write: ReachedEffect, earlier?: readonly SideEffect[]): boolean {
+function undoesNothing(program: Program, write: ReachedEffect, earlier?: readonly SideEffect[]): boolean {
   return (
     write.effect.operation === 'read' ||
     ['incidental', 'message'].includes(stakeOf(program, write).kind) ||

@@ -10,7 +10,6 @@ import { SHORTEST_PLAUSIBLE_MS, withWrittenDuration } from './written-duration.t
 const ON_ERRORS: readonly string[] = [
   'handled-error',
   'catching-handler',
-  'checked-callback',
   'heard-error',
   'no-exit',
   'no-stored-promise',
@@ -18,7 +17,6 @@ const ON_ERRORS: readonly string[] = [
   'no-state-left',
   'no-body-fallback',
   'guarded-response',
-  'no-error-filter',
 ] satisfies Precondition[];
 const TRAFFIC_TAGS: readonly string[] = Object.entries(preconditionNotes).flatMap(([unmet, { tag }]) =>
   ON_ERRORS.includes(unmet) ? [] : tag,

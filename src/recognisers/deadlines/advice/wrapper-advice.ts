@@ -6,8 +6,8 @@ import type { Remedy } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/index.ts';
 import type { Forwarded } from '../wrappers/forwarding.ts';
 import type { WrappedCall } from '../wrappers/wrapped-calls.ts';
-import { isCaught, repeatedCode } from './abandoned-writes.ts';
 import { withoutEdit } from './advice.ts';
+import { isCaught, repeatedCode } from './repeated-code.ts';
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 

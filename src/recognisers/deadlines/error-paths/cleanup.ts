@@ -47,14 +47,14 @@ export function skippedCleanupAt(program: Program, unit: FileUnit, fn: FunctionF
   return firstSet && hazardAt('no-state-left', unit, firstSet.span, `\`${changeAt(unit, fn, firstSet)?.target ?? ''}\``);
 }
 
-/** The first of the `skipped` nodes of a callback that resets something which the nodes that run on an error leave alone. */
-export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, skipped: readonly Node[], onError: readonly Node[]): Hazard | undefined {
+/** The first node of a skipped callback that resets something which the nodes that run on an error leave alone. */
+export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, onError: readonly Node[]): readonly Hazard[] {
   const undone = new Set(onError.map((node) => changeAt(unit, fn, node)?.target));
-  const reset = skipped.find((node) => {
+  const reset = nodesIn(fn.body).find((node) => {
     const change = changeAt(unit, fn, node);
     return change?.does === 'reset' && !undone.has(change.target);
   });
-  return reset && skipOf(unit, fn, reset);
+  return reset === undefined ? [] : [skipOf(unit, fn, reset)];
 }
 
 function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard {

@@ -18,9 +18,9 @@ export interface Scope {
 export interface ErrorCarrier extends Scope {
   /**
    * `promise` rejects, `emitter` emits `error`, and `function` returns a promise that rejects.
-   * `callback` is called with the error and no result, and `listener` with the error alone. `caught` is the error itself.
+   * `callback` is called with the error, as a listener is. `caught` is the error itself.
    */
-  readonly kind: 'promise' | 'emitter' | 'function' | 'callback' | 'listener' | 'caught';
+  readonly kind: 'promise' | 'emitter' | 'function' | 'callback' | 'caught';
   readonly id: ValueId;
 }
 

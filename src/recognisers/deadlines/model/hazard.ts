@@ -30,7 +30,7 @@ export function noteOn({ unmet, place, name }: Hazard): Note {
   return preconditionNote(unmet, place, name);
 }
 
-/** The notes of a finding. */
+/** The notes of a site. Its finding has those that are printed. */
 export function notesOn(hazards: readonly Hazard[]): readonly Note[] {
   return bySeriousness(hazards.filter(({ isGuess }) => !isGuess).map(noteOn));
 }

@@ -1,4 +1,5 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
+import { isPrinted } from '../../../catalog/index.ts';
 import { contains, deadCodeSpans, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
 import { sitesAt, withLimitsAttributedTo } from '../../../link/query/index.ts';
@@ -69,15 +70,16 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
   const advised = withNeighbouringDurations(program, unit, librarySites);
   deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit, resendingOf));
   return {
-    deadlines: adjustForRuntime(program, unit, deadlines).map((site) => ({ ...site, remedy: withWarning(site.remedy) })),
-    ineffective: ineffective.map(withWarning),
+    deadlines: adjustForRuntime(program, unit, deadlines).map((site) => ({ ...site, remedy: withPrintedNotes(site.remedy) })),
+    ineffective: ineffective.map(withPrintedNotes),
   };
 }
 
-/** Programs written against earlier releases read the notes as one text. */
-function withWarning<Advice extends Pick<IneffectiveOption, 'notes'>>(advice: Advice): Advice {
-  const { notes = [] } = advice;
-  return notes.length === 0 ? advice : { ...advice, warning: notes.map(({ text }) => text).join(' ') };
+/** Leaves the notes that a finding prints. Programs written against earlier releases read them as one text, `warning`. */
+function withPrintedNotes<Advice extends Pick<IneffectiveOption, 'notes'>>(advice: Advice): Advice {
+  if (advice.notes === undefined) return advice;
+  const notes = advice.notes.filter(isPrinted);
+  return notes.length === 0 ? { ...advice, notes: undefined } : { ...advice, notes, warning: notes.map(({ text }) => text).join(' ') };
 }
 
 /** Prefers the library operation, as for `customFetch ?? fetch`, and otherwise needs exactly one project function. */
