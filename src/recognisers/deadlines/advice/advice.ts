@@ -14,7 +14,7 @@ import type { Advice, DeadlineFacts } from '../../../catalog/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { versionSatisfies } from '../../../link/bind/index.ts';
 import { BINARY_BODY, spacedWords } from '../../../link/heuristics/index.ts';
-import { callsOnReceiver, operands, withoutSqlComments, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { argumentIds, callsOnReceiver, operands, withoutSqlComments, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Remedy } from '../../../link/program-facts.ts';
 import { OPENS_TRANSACTION } from '../../../link/sql/index.ts';
 import {
@@ -152,7 +152,7 @@ function slowRequestMs(program: Program, { unit, call, frame }: CallRef): number
   return Math.max(endpoint?.ms ?? 0, isUpload ? uploads.ms : 0);
 }
 
-/** The constant parts of a string, also within templates and concatenations. */
+/** The constant parts of a string, also within templates, concatenations and `new URL(…)`. */
 export function constantParts(program: Program, text: Ref): readonly string[] {
   const constants: string[] = [];
   search([text], {
@@ -163,12 +163,21 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
         if (value.is !== 'template' && value.is !== 'computed') return [];
         const expression = value.ref.unit.value(value.ref.id);
         if (expression?.kind === 'template') constants.push(...withoutSqlComments(expression).quasis);
-        return expression === undefined
-          ? []
-          : operands(value.ref.unit.facts, expression, ['template', 'binary']).map((id) => ({ ...value.ref, id }));
+        const parts = expression === undefined ? [] : operands(value.ref.unit.facts, expression, ['template', 'binary']);
+        return [...parts, ...partsOfUrl(value.ref)].map((id) => ({ ...value.ref, id }));
       }),
   });
   return constants;
+}
+
+/** The arguments of `new URL(…)`, or `url` in `url.toString()`, `String(url)` and `url.href`. */
+function partsOfUrl({ unit, id }: Ref): readonly ValueId[] {
+  const value = unit.value(id);
+  if (value?.kind === 'member') return value.property === 'href' ? [value.object] : [];
+  const call = unit.callOf(id);
+  if (call === undefined) return [];
+  if (unit.methodName(call) === 'toString') return [unit.receiverId(call) ?? []].flat();
+  return ['URL', 'String'].includes(unit.callName(call)) ? argumentIds(call) : [];
 }
 
 /** `new FormData()`, `fs.createReadStream(path)`, or a parameter of such a type. */

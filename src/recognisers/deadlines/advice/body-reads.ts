@@ -1,5 +1,5 @@
 /** A signal stays armed until the body is read. Finds the reads, within one file, that it would cut or that would hide its error. */
-import { callbackEdgeOf, callersInFile } from '../../../link/callgraph/index.ts';
+import { callbackEdgeOf, callersInFile, isFileLocal } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import {
   alwaysLeaves,
@@ -20,15 +20,19 @@ import {
 import type { CallEvent, FileUnit, Node, Span, Use, ValueId } from '../../../link/ir/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
+import { storedValues } from '../model/stored-values.ts';
 import { callbackResponses } from './streamed-responses.ts';
 
 const BODY_READERS: readonly string[] = ['json', 'text', 'arrayBuffer', 'blob', 'bytes', 'formData'];
+/** The other members that leave no part of the body to be read later. */
+const WITHOUT_BODY: readonly string[] = ['ok', 'status', 'statusText', 'headers', 'url', 'redirected', 'type', 'cancel', 'length'];
+/** The methods that call their callback with the reply, or pass on what it returns. */
+const WITH_CALLBACK: readonly string[] = ['then', 'map'];
+const WITH_SAME_RESULT: readonly string[] = ['catch', 'finally', 'clone'];
 
 /** The call resolves at the headers, as `fetch` does. */
 export function bodyHazardsOf(program: Program, { unit, call }: CallRef): readonly Hazard[] {
-  const { visited: replies } = search([call.result], {
-    next: (id) => usesOfValue(unit, id).flatMap((use) => holdersAfter(program, unit, use)),
-  });
+  const replies = holdersOf(program, { unit, call });
   const reads = replies.flatMap((id) => callsOnReceiver(unit, id)).filter((read) => readsBody(unit, read));
   let wait: Span | undefined;
   let fallback: Span | undefined;
@@ -40,11 +44,36 @@ export function bodyHazardsOf(program: Program, { unit, call }: CallRef): readon
   return [...(wait ? [hazardAt('prompt-body-read', unit, wait)] : []), ...(fallback ? [hazardAt('no-body-fallback', unit, fallback)] : [])];
 }
 
-/** The values that hold the reply after this use of it, alone, in a promise or in a list. */
+/** Whether every use of the reply is in this file, and reads its whole body or none of it. */
+export function isReadWholeOrDropped(program: Program, ref: CallRef): boolean {
+  const { unit } = ref;
+  const staysInSight = (use: Use): boolean => {
+    if (use.as === 'test' || use.as === 'operand' || use.as === 'part') return true;
+    if (use.as === 'object' && [...BODY_READERS, ...WITHOUT_BODY].includes(String(use.property))) return true;
+    const holders = holdersAfter(program, unit, use);
+    if (use.as === 'callee') return holders.length > 0 || functionLiteral(unit, argumentId(use.call, 0)) !== undefined;
+    if (use.as !== 'return') return holders.length > 0;
+    const receivesResult = (one: Use): boolean =>
+      (one.as === 'callee' || (one.as === 'argument' && WITH_CALLBACK.includes(unit.methodName(one.call)))) &&
+      holders.includes(one.call.result);
+    return isFileLocal(unit, use.function) && usesOfValue(unit, unit.function(use.function)?.value).every(receivesResult);
+  };
+  return holdersOf(program, ref).every((id) => !storedValues(unit).has(id) && usesOfValue(unit, id).every(staysInSight));
+}
+
+function holdersOf(program: Program, { unit, call }: CallRef): readonly ValueId[] {
+  return search([call.result], { next: (id) => usesOfValue(unit, id).flatMap((use) => holdersAfter(program, unit, use)) }).visited;
+}
+
+/** The values that hold the reply or its body after this use of it, alone, in a promise or in a list. */
 function holdersAfter(program: Program, unit: FileUnit, use: Use): readonly ValueId[] {
   if (use.as === 'same' || use.as === 'element') return [use.by];
-  if (use.as === 'object') return use.property === 'then' || /^\d+$/.test(String(use.property)) ? [use.by] : [];
-  if (use.as === 'callee') return [...callbackResponses(unit, use.call)];
+  if (use.as === 'object') {
+    const property = String(use.property);
+    return ['body', ...WITH_CALLBACK, ...WITH_SAME_RESULT].includes(property) || /^\d+$/.test(property) ? [use.by] : [];
+  }
+  if (use.as === 'callee')
+    return WITH_SAME_RESULT.includes(unit.methodName(use.call)) ? [use.call.result] : [...callbackResponses(unit, use.call)];
   if (use.as === 'argument') return isPromiseClass(unit.receiver(use.call)) ? [use.call.result] : [];
   if (use.as !== 'return') return [];
   const fn = { unit, function: use.function };
