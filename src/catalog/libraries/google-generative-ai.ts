@@ -3,6 +3,7 @@ import { withFirstVersion } from '../shared/first-version.ts';
 
 // Asking a model again costs, and changes nothing.
 const call = { is: 'remote-call', effect: 'read', judged: 'client', options: [1] } as const;
+const first = { package: '@google/generative-ai', file: 'dist/index.js' } as const;
 
 export default {
   id: 'google-generative-ai',
@@ -29,7 +30,7 @@ export default {
   store: false,
   baseError: 'unknown',
   deadlines: {
-    model: withFirstVersion({ package: '@google/generative-ai', option: 'timeout', version: '0.2.0', file: 'dist/index.js' }, {
+    model: withFirstVersion({ ...first, option: 'signal', version: '0.16.0' }, withFirstVersion({ ...first, option: 'timeout', version: '0.2.0' }, {
       byDefault: {
         kind: 'none',
         says: 'the fetch underneath gives up only after 300 s',
@@ -57,9 +58,9 @@ export default {
           ],
         },
       ],
-      fix: 'pass `{ timeout: 300000 }` as the second argument of `getGenerativeModel`',
-      suggest: { option: 'timeout', value: 'ms', argument: 1 },
-    }),
+      // The SDK never clears the timer of `timeout`, so that keeps a finished process alive.
+      fix: 'pass `{ signal: AbortSignal.timeout(240000) }` as the second argument of each call on this model',
+    })),
   },
   idempotency: {
     automatic: false,

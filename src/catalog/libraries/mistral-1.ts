@@ -8,7 +8,7 @@ export default {
   versions: '<2.2.0',
   checked: '2.1.2',
   deadlines: {
-    signalled: signalled('1.15.1', 'lib/sdks.js', 300_000),
+    signalled: signalled('1.15.1', 'lib/sdks.js', 240_000),
     client: {
       ...mistral.deadlines.client,
       byDefault: {
@@ -28,6 +28,7 @@ export default {
           evidence: [{ kind: 'proven', result: 'lab/results/mistral-1.json#deadlines.client.options[timeoutMs]' }],
         },
       ],
+      fix: 'set `timeoutMs: 240000` in the options of `new Mistral`',
       whenOff: 'in Node, the fetch underneath gives up only after 300 s',
     },
   },

@@ -87,7 +87,12 @@ function inheritedOutcome(program: Program, client: Client, facts: DeadlineFacts
   if (receiver === undefined || receiver.creation === client.creation || discardsParentOptions(client.operation)) return absentOutcome;
   const parent = clientOf(program, receiver);
   if (parent !== undefined) return clientOutcome(program, parent);
-  if (receiver.creation !== undefined) return absentOutcome;
+  if (receiver.creation !== undefined) {
+    // `got.extend({ timeout }).extend(…)`: the parent is not stored, so it is no client of its own.
+    const { creation: call, library } = receiver;
+    const isDerived = client.operation.is === 'value' && receiver.kind === client.value.kind;
+    return isDerived ? optionsOutcome(program, facts, { place: 'client', options: receiver, call, library }) : absentOutcome;
+  }
   const root = rootValueOf(receiver);
   return libraryDefaultsOutcome(program, root, facts, client.creation);
 }

@@ -1,11 +1,14 @@
 /** Plans the edit that turns a bare `HttpModule` into `HttpModule.register({ timeout })`. */
 import { advisedMs } from '../../../catalog/index.ts';
 import { contains } from '../../../link/ir/index.ts';
-import type { Remedy } from '../../../link/program-facts.ts';
+import type { Note, Remedy } from '../../../link/program-facts.ts';
 import type { ModuleImport } from './modules.ts';
 
-const OWN_INSTANCE =
-  '`register` gives this module an axios instance of its own, so check that it needs no interceptor or later default of the global one.';
+const OWN_INSTANCE: Note = {
+  tag: 'own instance',
+  inFix: true,
+  text: '`register` gives the module its own axios instance, so if it needs an interceptor or default of the global one, keep the import and set `axiosRef.defaults.timeout` on its `HttpService` instead.',
+};
 
 /** A mention in `exports` only names the module, and must stay as it is. */
 export function withRegistration(advice: Remedy, { span, metadata }: ModuleImport): Remedy {
@@ -17,6 +20,6 @@ export function withRegistration(advice: Remedy, { span, metadata }: ModuleImpor
 
 /** The edit does more than add a timeout, so it always needs `--unsafe`. */
 export function withInstanceWarning(remedy: Remedy): Remedy {
-  const changes = remedy.changes?.map((change) => ({ ...change, warning: `${OWN_INSTANCE} ${change.warning ?? ''}`.trim() }));
-  return changes === undefined ? remedy : { ...remedy, changes };
+  const changes = remedy.changes?.map((change) => ({ ...change, warning: `${OWN_INSTANCE.text} ${change.warning ?? ''}`.trim() }));
+  return { ...remedy, notes: [OWN_INSTANCE, ...(remedy.notes ?? [])], ...(changes && { changes }) };
 }
