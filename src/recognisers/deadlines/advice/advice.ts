@@ -157,27 +157,31 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
   const constants: string[] = [];
   search([text], {
     key: refKeys(),
-    next: (ref) =>
-      possibleValuesOf(program.evaluate(ref)).flatMap((value) => {
+    next: (ref) => [
+      ...partsOfUrl(ref),
+      ...possibleValuesOf(program.evaluate(ref)).flatMap((value) => {
         if (value.is === 'constant') constants.push(sqlText(value) ?? String(value.value));
         if (value.is !== 'template' && value.is !== 'computed') return [];
         const expression = value.ref.unit.value(value.ref.id);
         if (expression?.kind === 'template') constants.push(...withoutSqlComments(expression).quasis);
         const parts = expression === undefined ? [] : operands(value.ref.unit.facts, expression, ['template', 'binary']);
-        return [...parts, ...partsOfUrl(value.ref)].map((id) => ({ ...value.ref, id }));
+        return [...parts.map((id) => ({ ...value.ref, id })), ...partsOfUrl(value.ref)];
       }),
+    ],
   });
   return constants;
 }
 
 /** The arguments of `new URL(…)`, or `url` in `url.toString()`, `String(url)` and `url.href`. */
-function partsOfUrl({ unit, id }: Ref): readonly ValueId[] {
-  const value = unit.value(id);
-  if (value?.kind === 'member') return value.property === 'href' ? [value.object] : [];
-  const call = unit.callOf(id);
+function partsOfUrl(ref: Ref): readonly Ref[] {
+  const { unit } = ref;
+  const value = unit.value(ref.id);
+  const call = unit.callOf(ref.id);
+  if (value?.kind === 'member' && value.property === 'href') return [{ ...ref, id: value.object }];
   if (call === undefined) return [];
-  if (unit.methodName(call) === 'toString') return [unit.receiverId(call) ?? []].flat();
-  return ['URL', 'String'].includes(unit.callName(call)) ? argumentIds(call) : [];
+  const receiver = unit.methodName(call) === 'toString' ? unit.receiverId(call) : undefined;
+  if (receiver !== undefined) return [{ ...ref, id: receiver }];
+  return ['URL', 'String'].includes(unit.callName(call)) ? argumentIds(call).map((id) => ({ ...ref, id })) : [];
 }
 
 /** `new FormData()`, `fs.createReadStream(path)`, or a parameter of such a type. */

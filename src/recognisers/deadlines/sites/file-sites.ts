@@ -77,7 +77,7 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
 
 /** Leaves the notes that a finding prints. Programs written against earlier releases read them as one text, `warning`. */
 function withPrintedNotes<Advice extends Pick<IneffectiveOption, 'notes'>>(advice: Advice): Advice {
-  if (advice.notes === undefined) return advice;
+  if (advice.notes === undefined || advice.notes.length === 0) return advice;
   const notes = advice.notes.filter(isPrinted);
   return notes.length === 0 ? { ...advice, notes: undefined } : { ...advice, notes, warning: notes.map(({ text }) => text).join(' ') };
 }
