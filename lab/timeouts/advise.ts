@@ -20,7 +20,7 @@ interface Finding {
   readonly fix: string;
   readonly notes?: readonly string[];
   readonly suggestion?: Edit;
-  readonly unsafeSuggestion?: Edit;
+  readonly unsafeSuggestion?: Edit & { readonly reason: string };
 }
 
 export interface Advice extends Pick<Printed, 'text' | 'ms'> {
@@ -86,7 +86,9 @@ async function check(forms: readonly Form[], settings: object): Promise<readonly
 function apply(form: Form, findings: readonly Finding[]): Advice | string {
   const [first] = findings;
   if (first === undefined) return 'the CLI reports nothing';
-  const text = [...new Set(findings.flatMap(({ fix, notes = [] }) => [fix, ...notes]))].join(' ');
+  const text = [
+    ...new Set(findings.flatMap(({ fix, notes = [], unsafeSuggestion }) => [fix, ...notes, unsafeSuggestion?.reason ?? []].flat())),
+  ].join(' ');
   const ms = Number(/\b\d{3,}\b/.exec(first.fix)?.[0] ?? USUAL_MS);
   const code = (/`([^`]+)`/.exec(first.fix)?.[1] ?? '').replaceAll(/\bms\b/g, String(ms));
   const follow = (source: string): string => form.follow?.(source, { text, code, ms }) ?? source;

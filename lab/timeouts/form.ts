@@ -30,7 +30,7 @@ export type Property = TrialName | 'survival';
 
 /** What the CLI printed for a form. */
 export interface Printed {
-  /** The fixes and their notes. */
+  /** The fixes, their notes, and why their edits are unsafe. */
   readonly text: string;
   /** The first code in the fix. */
   readonly code: string;

@@ -5,6 +5,7 @@ import { folderOf, installInto } from '../harness/install.ts';
 const COMMON = {
   '@aws-sdk/client-s3': '3.1199.0',
   '@aws-sdk/client-sqs': '3.1193.0',
+  '@google/generative-ai': '0.24.1',
   '@googleapis/calendar': '20.0.1',
   '@slack/web-api': '7.19.0',
   '@smithy/node-http-handler': '4.14.3',
@@ -23,6 +24,7 @@ const COMMON = {
   'node-fetch': '3.3.2',
   'node-fetch-2': 'npm:node-fetch@2.7.0',
   octokit: '5.0.7',
+  'octokit-rest-18': 'npm:@octokit/rest@18.12.0',
   pg: '8.23.1',
   'pg-promise': '12.7.1',
   postgres: '4.4.0',

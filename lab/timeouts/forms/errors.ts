@@ -12,7 +12,7 @@ function request(body: string, follow: NonNullable<Form['follow']>): Form {
   });
 }
 
-const UNHANDLED = new RegExp(`${ENDS_PROCESS.source}|ignores its error|\`error\` listener`);
+const UNHANDLED = new RegExp(`${ENDS_PROCESS.source}|check that it has one|\`error\` listener`);
 const GET = `request.get({ url: ${ITEM}, /*OPT*/ }`;
 const COLLECT = ".on('data', (chunk) => resolve(String(chunk)));";
 
@@ -54,7 +54,7 @@ export const errorForms: Forms = {
     }`,
       'export async function write(id) { void notify(id); return id; }',
     ],
-    { follow: mend(/selects errors by type/, 'instanceof TypeError', "$& || error.name === 'TimeoutError'") },
+    { follow: mend(ENDS_PROCESS, 'instanceof TypeError', "$& || error.name === 'TimeoutError'") },
   ),
   'request-ignored-error': request(
     `${GET}, (error, reply) => { resolve(reply.body); });`,

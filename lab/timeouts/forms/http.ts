@@ -1,6 +1,6 @@
 /** General HTTP clients. */
 import { form, mend, readWrite, work, wrongCure, type Form, type Forms } from '../form.ts';
-import { CUTS_TRANSFER, SENDS_AGAIN } from './warnings.ts';
+import { CUTS_TRANSFER } from './warnings.ts';
 
 const ITEM = "url + '/items/' + id";
 const FLOW = "url + '/flow/' + id";
@@ -97,7 +97,7 @@ export const httpForms: Forms = {
     }`,
       byMethod((method) => `return await send(id, '${method}');`),
     ],
-    { costs: { write: SENDS_AGAIN } },
+    { costs: { write: /check its outcome before you retry/ } },
   ),
   axios: form(
     'http',

@@ -149,6 +149,20 @@ export const sdkForms: Forms = {
     { costs: { work: CUTS_TRANSFER } },
   ),
   octokit: form('http', ['octokit'], [OCTOKIT, readWrite("return (await github.rest.repos.get({ owner: 'o', repo: id })).data;", COMMENT)]),
+  'octokit-18': form(
+    'http',
+    ['octokit-rest-18'],
+    [
+      OCTOKIT.replace("'octokit'", "'@octokit/rest'"),
+      readWrite("return (await github.rest.repos.get({ owner: 'o', repo: id })).data;", COMMENT),
+    ],
+  ),
+  'google-generative-ai': sdk(
+    ['@google/generative-ai'],
+    `import { GoogleGenerativeAI } from '@google/generative-ai';
+    const model = new GoogleGenerativeAI('dummy').getGenerativeModel({ model: 'flash' }, { baseUrl: url });`,
+    'model.generateContent(id/*ARG*/)',
+  ),
   'octokit-archive': form(
     'http',
     ['octokit'],
