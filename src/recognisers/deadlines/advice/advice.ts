@@ -173,7 +173,7 @@ export function constantParts(program: Program, text: Ref): readonly string[] {
 }
 
 /** The arguments of `new URL(…)`, or `url` in `url.toString()`, `String(url)` and `url.href`. */
-function partsOfUrl(ref: Ref): readonly Ref[] {
+export function partsOfUrl(ref: Ref): readonly Ref[] {
   const { unit } = ref;
   const value = unit.value(ref.id);
   const call = unit.callOf(ref.id);

@@ -56,9 +56,17 @@ export function isReadWholeOrDropped(program: Program, ref: CallRef): boolean {
     const receivesResult = (one: Use): boolean =>
       (one.as === 'callee' || (one.as === 'argument' && WITH_CALLBACK.includes(unit.methodName(one.call)))) &&
       holders.includes(one.call.result);
-    return isFileLocal(unit, use.function) && usesOfValue(unit, unit.function(use.function)?.value).every(receivesResult);
+    const value = unit.function(use.function)?.value;
+    const isInlineCallback = unit.passedTo(use.function) !== undefined && !storedValues(unit).has(value);
+    return (isInlineCallback || isFileLocal(unit, use.function)) && usesOfValue(unit, value).every(receivesResult);
   };
-  return holdersOf(program, ref).every((id) => !storedValues(unit).has(id) && usesOfValue(unit, id).every(staysInSight));
+  const replies = holdersOf(program, ref);
+  // A `yield` is not listed among the uses.
+  const isYielded = replies
+    .flatMap((id) => unit.callOf(id) ?? [])
+    .flatMap((call) => nodesIn(functionBody(unit, call.function)))
+    .some((node) => node.kind === 'yield' && replies.some((id) => id === node.value));
+  return !isYielded && replies.every((id) => !storedValues(unit).has(id) && usesOfValue(unit, id).every(staysInSight));
 }
 
 function holdersOf(program: Program, { unit, call }: CallRef): readonly ValueId[] {
