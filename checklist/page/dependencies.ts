@@ -175,8 +175,6 @@ function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryCo
   ];
   if (layers.length > 0) return layers.join('; ');
   if (nearby.length > 0) return SEE_RETRIES;
-  const notes = uses.flatMap(({ deadlines }) => deadlines).flatMap(({ remedy }) => remedy.notes ?? []);
-  if (notes.some(({ tag }) => tag === 'retried write')) return 'retries unknown: a write may be sent again';
   if (rows.every(({ calls }) => calls === 0)) return 'retries unknown: no call traced';
   const isLost = ({ dependency: edge }: TracedDependency): boolean =>
     edge.calls.some((call) => call.hasUnknownRetries ?? call.untraced) ||

@@ -141,12 +141,6 @@ describe('a dependency agrees with the findings', () => {
       { name: 'coinferry', retries: 'retries unknown: see guideline 3' },
     ],
     [
-      'on a write that is sent again',
-      route("while (req.isOpen()) { try { await fetch('https://parcels.io', { method: 'POST' }); } catch {} }"),
-      'is then sent again',
-      { retries: 'retries unknown: a write may be sent again' },
-    ],
-    [
       'on a call after one with a timeout',
       route(`await fetch('https://parcels.io', { signal: AbortSignal.timeout(3000) });\nawait ${GET}`),
       'has no timeout',
