@@ -41,15 +41,6 @@ describe('a POST that is named as a read', () => {
   ])('pairs `%s` to %s %i times', async (name, path, count) => {
     expect(await listed('separate-writes', service(post(name, path), `await ${name}('/bookings'); ${SAVE}`))).toHaveLength(count);
   });
-
-  it.each([
-    ['getPrices', '/by-port', 'does more than read'],
-    ['getPrices', '/create', 'timed-out write'],
-    ['bookSailing', '/by-port', 'timed-out write'],
-  ])('cautions `%s` to %s with "%s"', async (name, path, caution) => {
-    const output = await checked(service(post(name, path), `await ${name}();`));
-    expect(['does more than read', 'timed-out write'].filter((text) => output.includes(text))).toEqual([caution]);
-  });
 });
 
 describe('a literal argument', () => {

@@ -10,7 +10,7 @@ const START_UP = 'at start-up';
 const BACKGROUND = 'outside a request';
 const UNSEEN = 'callers could not be followed';
 const UNCAUGHT = 'not known to catch';
-const CRASH = 'may end the process';
+const CRASH = 'goes unhandled';
 const CLEANUP = /would (?:skip|leave) .* at \w\.js:\d/;
 const RESPONSE = 'reads `error.response`';
 const STORED = 'The promise is stored';
@@ -86,7 +86,7 @@ describe('an edit that adds an error is plain only if every caller leads to a re
 
     [UNCAUGHT, `${GRPC}server.addService({}, { async get(call, done) { done(null, await load()); } });`],
     [
-      /may end the process|could not be followed/,
+      /goes unhandled|could not be followed/,
       `${EXPRESS}const routes = [{ path: '/', handler: load }];\nfor (const r of routes) app.get(r.path, r.handler);`,
     ],
     [CRASH, "import Queue from 'bull';\nnew Queue('mails').process(async (job, done) => done(null, await load()));"],

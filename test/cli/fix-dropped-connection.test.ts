@@ -23,12 +23,12 @@ async function expectEdit(expected: string, source: string, dependencies: object
 
 describe('a signal under a framework that does not catch rejections', () => {
   const EXPRESS_4 = { express: '4.21.0', axios: '1.7.0' };
-  const route = (call: string, onError = 'next(error);'): string =>
+  const route = (call: string, onError = 'res.sendStatus(502);'): string =>
     `${APP}app.post('/', async (req, res, next) => { try { await ${call}; res.end(); } catch (error) { ${onError} } });`;
 
   it.each([
     'res.status(error.code || 500).send(error.message);',
-    'error.message = "Rates: " + error.message; next(error);',
+    'error.message = "Rates: " + error.message; res.send(error);',
     'res.status(502).send(error.cause.code);',
   ])('is unsafe although the handler catches: %s', async (onError) => {
     const source = route('fetch(process.env.UP)', onError);
@@ -43,7 +43,7 @@ describe('a signal under a framework that does not catch rejections', () => {
     `${APP}const wrap = (fn) => (req, res, next) => fn(req).catch(next);\napp.get('/', wrap(load));`,
   ])("is unsafe where a library's option is plain: %s", async (handler) => {
     const caller = `import { load } from './a.js';\n${handler}`;
-    await expectEdit(UNCAUGHT, 'export const load = () => fetch(process.env.UP);', EXPRESS_4, caller);
+    await expectEdit(UNCAUGHT, 'export const load = () => fetch(process.env.UP).then((reply) => reply.json());', EXPRESS_4, caller);
     await expectEdit(PLAIN, "import axios from 'axios';\nexport const load = () => axios.get(process.env.UP);", EXPRESS_4, caller);
   });
 

@@ -5,11 +5,12 @@ import { describe, expect, it } from 'vitest';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const CRASH = 'may end the process';
+const CRASH = 'goes unhandled';
+const NO_LISTENER = "no `'error'` listener";
+const EXIT = 'through `process.exit`';
 const STORED = 'The promise is stored';
-/** The same hazard where the promise cannot reject, which only the edit names. */
-const KEPT_FALLBACK = 'promise is stored';
-const FILTER = 'selects errors by type';
+const UNFOLLOWED = 'could not be followed to a handler';
+const UNREAD = 'not seen to be read whole';
 const PLAIN = 'plain';
 
 const service = (files: Record<string, string>, more: object = {}) =>
@@ -36,10 +37,8 @@ const DRIVER = `
 
 const survives = (cwd: string) => spawnSync(process.execPath, ['--input-type=module', '-e', DRIVER], { cwd }).status === 0;
 
-const REQUESTS = [
-  'const load = async (url) => (await fetch(url)).json();',
-  "import http from 'node:http';\nconst load = (url) => new Promise((resolve, reject) => { http.get(url, {}, (r) => resolve(r.resume().statusCode)).on('error', reject); });",
-] as const;
+const LOAD = 'const load = async (url) => (await fetch(url)).json();';
+const HTTP = "import http from 'node:http';";
 
 const USES = [
   [PLAIN, 'return load(url);'],
@@ -54,20 +53,22 @@ const USES = [
   [CRASH, 'load(url).then(() => {}).finally(() => {});'],
   [CRASH, 'load(url).catch((error) => { throw error; });'],
   [CRASH, 'load(url).catch((error) => Promise.reject(error));'],
-  [CRASH, 'await load(url).catch(() => process.exit(1));'],
+  [EXIT, 'await load(url).catch(() => process.exit(1));'],
   [CRASH, 'const p = load(url); p.then(() => {}); await p;'],
   [CRASH, 'const p = load(url); await answered; await p;'],
   [CRASH, '[url].forEach(async (one) => { await load(one); });'],
   [CRASH, 'setImmediate(load, url);'],
   [CRASH, '(async () => { try { return load(url); } catch {} })();'],
   [CRASH, 'await new Promise(async (resolve) => resolve(await load(url)));'],
+  [CRASH, 'load(url).then(() => { kept = false; });'],
+  [CRASH, '(async () => { kept = true; await load(url); kept = false; })();'],
   [STORED, 'kept ??= load(url); return kept;'],
-  [KEPT_FALLBACK, 'kept ??= load(url).catch(() => null); return kept;'],
+  [STORED, 'kept ??= load(url).catch(() => null); return kept;'],
   [STORED, 'if (!cache.has(url)) cache.set(url, load(url)); return cache.get(url);'],
   [STORED, 'return (cache[url] ||= load(url));'],
   [STORED, 'const memo = (make) => (kept ??= make()); return memo(() => load(url));'],
-  [FILTER, 'load(url).catch((error) => { if (!(error instanceof TypeError)) throw error; });'],
-  [FILTER, "load(url).catch((error) => { if (error.code !== 'ECONNRESET') throw error; });"],
+  [CRASH, 'load(url).catch((error) => { if (!(error instanceof TypeError)) throw error; });'],
+  [CRASH, "load(url).catch((error) => { if (error.code !== 'ECONNRESET') throw error; });"],
 ] as const;
 
 const programOf = (request: string, use: string) =>
@@ -76,15 +77,13 @@ const programOf = (request: string, use: string) =>
 async function expectEdit(root: string, expected: string) {
   const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
   expect(finding?.suggestion ? PLAIN : finding?.unsafeSuggestion?.reason).toContain(expected);
-  if (expected === KEPT_FALLBACK) expect(finding?.message).not.toContain(expected);
-  else expect(finding?.message).toMatch(expected === PLAIN ? /^(?!.*caution)/ : expected);
+  expect(finding?.message.includes(expected)).toBe([CRASH, NO_LISTENER].includes(expected));
 }
 
 describe('one slow response, then a healthy one', () => {
   it.each([
-    ...USES.map(([expected, use], index) => [expected, use, REQUESTS[index % 2 === 0 ? 0 : 1]] as const),
-    [CRASH, 'await new Promise((resolve) => { http.get(url, {}, (r) => resolve(r.resume())); });', "import http from 'node:http';"],
-    [PLAIN, "const q = http.get(url, {}, (r) => r.resume()); q.on('error', () => {});", "import http from 'node:http';"],
+    ...USES.map(([expected, use]) => [expected, use, LOAD] as const),
+    [NO_LISTENER, 'await new Promise((resolve) => { http.get(url, {}, (r) => resolve(r.resume())); });', HTTP],
   ] as const)('plain fix edits a program only if it survives the edit (%s): %s', async (expected, use, request) => {
     const source = programOf(request, use);
     const root = service({ 'a.mjs': source });
@@ -100,19 +99,19 @@ describe('one slow response, then a healthy one', () => {
 
 describe('the edit and the caution of a missing timeout', () => {
   it.each([
-    [CRASH, 'request.get({ url }, (err, res, body) => use(JSON.parse(body)));'],
-    [CRASH, 'request.get({ url }, (err, res) => { if (err) use(err); use(res.statusCode); });'],
-    [CRASH, 'request.get({ url }, (err, res) => { if (err || res.statusCode > 299) use(res.statusCode); });'],
-    [CRASH, 'request.get({ url }, (err) => { if (err) throw err; });'],
-    [CRASH, "request.get(url).on('data', () => {}).on('end', use);"],
-    [CRASH, 'await request.get(url);'],
-    [CRASH, 'const get = (done) => { request.get({ url }, done); }; get((err, res) => use(res.body));'],
-    [PLAIN, 'request.get({ url }, (err, res) => { if (err) return use(err); use(res.body); });'],
-    [PLAIN, 'request.get({ url }, (err, res) => { if (!err && res.statusCode === 200) use(res.body); });'],
-    [PLAIN, 'await new Promise((resolve, reject) => request.get({ url }, (err, res) => (err ? reject(err) : resolve(res.body))));'],
-    [PLAIN, "request.get(url).on('error', () => {});"],
+    [NO_LISTENER, "request.get(url).on('data', () => {}).on('end', use);"],
+    [NO_LISTENER, 'await request.get(url);'],
+    [UNFOLLOWED, 'request.get({ url }, (err, res, body) => use(JSON.parse(body)));'],
+    [UNFOLLOWED, 'request.get({ url }, (err, res) => { if (err) return use(err); use(res.body); });'],
+    [UNFOLLOWED, "request.get(url).on('error', () => {});"],
+    [PLAIN, "await new Promise((resolve, reject) => { request.get(url).on('error', reject).on('end', resolve); });"],
   ])('with request: %s for %s', async (expected, use) => {
     await expectEdit(service({ 'a.js': programOf("import request from 'request';", use) }), expected);
+  });
+
+  it('is unsafe for node:http, whose reply is a stream', async () => {
+    const use = "await new Promise((resolve, reject) => { http.get(url, {}, resolve).on('error', reject); });";
+    await expectEdit(service({ 'a.js': programOf(HTTP, use) }), UNREAD);
   });
 
   const APP = "import express from 'express';\nconst app = express();\n";
@@ -126,10 +125,7 @@ describe('the edit and the caution of a missing timeout', () => {
     [STORED, 'export class A { ready = load(); }', {}],
     [STORED, "import { memoize } from 'lodash';\nexport const get = memoize(load);", {}],
   ])('with a caller in another file: %s for %s %j', async (expected, caller, dependencies) => {
-    await expectEdit(
-      service({ 'a.js': `export ${REQUESTS[0]}`, 'b.js': `import { load } from './a.js';\n${caller}` }, dependencies),
-      expected,
-    );
+    await expectEdit(service({ 'a.js': `export ${LOAD}`, 'b.js': `import { load } from './a.js';\n${caller}` }, dependencies), expected);
   });
 
   it('is unsafe on a client if one of its calls has no handler', async () => {
@@ -142,7 +138,7 @@ describe('the edit and the caution of a missing timeout', () => {
     'export const make = () => () => load();',
     'export class A { refresh() { return load(); } }\nevery().refresh();',
   ])('is unsafe, with no caution, if the caller is unresolved: %s', async (use) => {
-    const root = service({ 'a.js': `import { every } from 'some-scheduler';\n${REQUESTS[0]}\n${use}` });
+    const root = service({ 'a.js': `import { every } from 'some-scheduler';\n${LOAD}\n${use}` });
     const [finding] = (await checkJson(root, '--rule', 'require-timeout')).findings;
     expect(finding?.unsafeSuggestion?.reason).toContain('could not be followed');
     expect(finding?.notes).toBeUndefined();

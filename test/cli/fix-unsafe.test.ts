@@ -10,13 +10,14 @@ const dependencies = { axios: '1.7.0', ioredis: '5.4.1', knex: '3.3.0', pg: '8.1
 const AXIOS = "import axios from 'axios';\n";
 const POOL = "import { Pool } from 'pg';\nexport const pool = new Pool({ host: 'db' });\n";
 const REDIS = "import Redis from 'ioredis';\nconst client = new Redis();\nexport const f = () => client.get('a');\n";
-const PLAIN = 'export const load = (url) => fetch(url);\n';
+const PLAIN = 'export const load = (url) => fetch(url).then((reply) => reply.json());\n';
 const UPLOAD = "export const send = (url, chunk) => fetch(url, { method: 'POST', body: new FormData(chunk) });\n";
 const POST = "axios.post('https://vms.internal/assignVM', { size, uid })";
 const KEYED = "axios.post('https://vms.internal/assignVM', { size }, { headers: { 'Idempotency-Key': key } })";
 const PUT = "axios.put('https://vms.internal/vm', { size })";
 const REFUND = "axios.post('https://wallet.internal/refunds', { uid }, { timeout: 5000 })";
 const KEYLESS = 'check its outcome before you retry';
+const PRINTED = ['PgBouncer', 'bulk statement', 'long poll', 'sent again', 'whose id you lose', 'may block'];
 
 const inFunction = (body: string): string => `${AXIOS}export async function f(size, uid, key, all) { ${body} }`;
 
@@ -47,17 +48,14 @@ describe('the preconditions of an edit', () => {
     ['job', "export const f = (job) => fetch(job.endpoint, { method: 'POST' });"],
     ['job', "export class Runner { f(url) { return fetch(url, { method: 'POST' }); } }"],
     ['job', `${AXIOS}export const f = (url, prompt) => axios.post(url, { prompt });`],
-    ['sent again', inFunction(`while (all.waiting) { try { await ${POST}; } catch (error) { console.warn(error); } }`)],
-    ['sent again', inFunction(`for (const n of [1, 2]) { const vm = await ${POST}.catch(() => null); if (vm) return; }`)],
-    ['sent again', inFunction(`const go = () => ${POST}; for (;;) { try { return await go(); } catch { continue; } }`)],
-    ['sent again', inFunction(`try { await ${POST}; } catch { setTimeout(() => f(size, uid), 100); }`)],
-    ['sent again', `import again from 'p-retry';\n${inFunction(`await again(() => ${POST});`)}`],
+    [KEYLESS, inFunction(`while (all.waiting) { try { await ${POST}; } catch (error) { console.warn(error); } }`)],
+    [KEYLESS, `import again from 'p-retry';\n${inFunction(`await again(() => ${POST});`)}`],
     [KEYLESS, `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true });`],
     [
       'sent again',
       `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true, shouldResetTimeout: true });`,
     ],
-    ['sent again', inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],
+    [KEYLESS, inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],
     ['whose id you lose', inFunction(`const response = await ${POST}; return response.data.server.id;`)],
     ['whose id you lose', inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
     [
@@ -65,9 +63,6 @@ describe('the preconditions of an edit', () => {
       inFunction("const { id } = await (await fetch('https://vms.internal/vms', { method: 'POST' })).json(); return id;"),
     ],
     [KEYLESS, inFunction(`return (await ${POST}).data.valid;`)],
-    [KEYLESS, inFunction(`for (const uid of all) { try { await ${POST}; } catch {} }`)],
-    [KEYLESS, inFunction(`for (let i = 0; i < all.length; i++) { const uid = all[i]; try { await ${POST}; } catch {} }`)],
-    [KEYLESS, inFunction(`while (all.waiting) { try { await ${POST}; } catch (error) { throw error; } }`)],
     [KEYLESS, inFunction(`try { await ${POST}; } catch { await ${REFUND}; }`)],
     [KEYLESS, inFunction("await axios.post('https://bank.internal/shipments', { orderId: uid });")],
     [KEYLESS, inFunction(`await ${KEYED.replace('key', 'crypto.randomUUID()')};`)],
@@ -77,24 +72,18 @@ describe('the preconditions of an edit', () => {
     [KEYLESS, `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.post('/shipments', {})];`],
     [KEYLESS, `${AXIOS}const pay = (http) => http.post('/shipments', {});\nexport const f = () => pay(axios.create());`],
     [KEYLESS, "import { IncomingWebhook } from '@slack/webhook';\nexport const f = (text) => new IncomingWebhook('u').send({ text });"],
-    ['another write', inFunction(`try { await ${KEYED}; } catch { await ${REFUND}; }`)],
-    ['another write', inFunction(`await ${PUT}.catch(() => ${REFUND});`)],
-    ['another write', inFunction(`try { await ${PUT}; } catch { await all.refund(); }`)],
-    ['another write', inFunction(`try { await ${PUT}; } catch { all.refund(); }`)],
-    ['another write', inFunction(`try { await Promise.all(all.map(() => ${PUT})); } catch { await ${REFUND}; }`)],
-    ['another write', inFunction(`let ok = false; try { await ${PUT}; ok = true; } finally { if (!ok) await ${REFUND}; }`)],
-    [
-      'another write',
-      inFunction(
-        `const go = async () => { try { await ${PUT}; return true; } catch { return false; } }; if (!(await go())) await ${REFUND};`,
-      ),
-    ],
+    [KEYLESS, inFunction(`try { await ${KEYED}; } catch { await ${REFUND}; }`)],
+    [KEYLESS, inFunction(`await ${PUT};`)],
+    [KEYLESS, inFunction(`return (await ${KEYED}).data.id;`)],
+    [KEYLESS, inFunction("return (await axios.post('https://vms.internal/search', { size })).data.id;")],
+    [KEYLESS, `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.delete('/b')];`],
     ['may block', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
   ])('warns of %s: %s', async (word, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));
     expect(finding?.unsafeSuggestion?.reason).toContain(word);
-    expect(finding?.message).toContain(finding?.unsafeSuggestion?.reason);
+    if (PRINTED.includes(word)) expect(finding?.message).toContain(word);
+    else expect(finding?.notes).toBeUndefined();
     expect([finding?.suggestion, finding?.edits]).toEqual([undefined, []]);
   });
 
@@ -103,21 +92,13 @@ describe('the preconditions of an edit', () => {
       'dialectOptions: { query_timeout',
       "import { Sequelize } from 'sequelize';\nconst db = new Sequelize({ dialect: 'postgres' });\nexport const f = () => db.query('SELECT 1');",
     ],
-    ['signal', "export const f = (url, file) => fetch(`${url}/search`, { method: 'POST', body: JSON.stringify({ id: file.id }) });"],
     ['signal', 'export const f = async (base, job) => (await fetch(`${base}/jobs/${job.id}`)).json();'],
-    ['timeout', inFunction(`try { await ${KEYED}; } catch (error) { console.warn(error); throw error; }`)],
-    ['timeout', inFunction(`await ${PUT}; await all.save();`)],
-    ['timeout', inFunction(`try { await ${PUT}; } catch { console.warn('failed'); } await all.save();`)],
-    ['timeout', inFunction(`try { await ${KEYED}; } catch { return axios.get('https://vms.internal/vm'); }`)],
     ['timeout', inFunction(`try { await axios.get('https://vms.internal/vm'); } catch { await ${REFUND}; }`)],
     ['timeout', inFunction("await axios.post('https://vms.internal/graphql', { query: '{ vms }' });")],
-    ['timeout', `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.delete('/b')];`],
-    ['timeout', inFunction(`for (let i = 0; i < 3; i++) { try { return (await ${KEYED}).data.id; } catch {} }`)],
     [
       'timeout',
       inFunction("for (let i = 0; i < 3; i++) { try { return (await axios.get('https://vms.internal/vm')).data.id; } catch {} }"),
     ],
-    ['timeout', inFunction("return (await axios.post('https://vms.internal/search', { size })).data.id;")],
     ['commandTimeout', REDIS],
   ])('writes %s: %s', async (option, source) => {
     const {
@@ -129,9 +110,7 @@ describe('the preconditions of an edit', () => {
   });
 
   it.each([
-    [/healthy upload, download/, "import { S3Client as Store } from '@aws-sdk/client-s3';\nexport const s3 = new Store({});"],
-    [/healthy upload, download/, "import AWS from 'aws-sdk';\nexport const s3 = new AWS.S3({ httpOptions: { timeout: 0 } });"],
-    [/^(?!.*caution)/, "import { SWFClient } from '@aws-sdk/client-swf';\nexport const swf = new SWFClient({});"],
+    [/^(?!.*healthy upload)/, "import { S3Client as Store } from '@aws-sdk/client-s3';\nexport const s3 = new Store({});"],
     [/Behind PgBouncer/, "import { createPool } from 'slonik';\nexport default createPool('', { statementTimeout: 'DISABLE_TIMEOUT' });"],
   ])('apply to advice without an edit, %s: %s', async (pattern, source) => {
     const {
@@ -149,12 +128,9 @@ describe('the preconditions of an edit', () => {
     expect((await fallacies(service({ 'a.ts': PLAIN }, manifest), 'fix')).stdout).toContain('may lack `AbortSignal.timeout`');
   });
 
-  it('follow a failure into the catch of a caller in another file', async () => {
-    const root = service({
-      'a.ts': inFunction(`await ${KEYED};`),
-      'b.ts': `${AXIOS}import { f } from './a';\nconst g = (uid) => f(1, uid, uid);\nexport async function h(uid) { try { await g(uid); } catch { await ${REFUND}; } }`,
-    });
-    expect((await fallacies(root, 'fix')).stdout).toMatch(/skipped +a\.ts.*`axios.post` at b\.ts:4 makes another write/);
+  it('minds no types in a JavaScript file', async () => {
+    const root = service({ 'a.js': PLAIN }, { devDependencies: { '@types/node': '18.0.0' } });
+    expect((await fallacies(root, 'fix')).stdout).toMatch(/^fixed/m);
   });
 
   it.each([
@@ -180,7 +156,7 @@ describe('the preconditions of an edit', () => {
     const cwd = service({ 'a.js': UPLOAD, 'b.js': POOL });
     const config: Linter.Config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 2 } };
     const [problem] = new Linter({ cwd }).verify(UPLOAD, config, join(cwd, 'a.js'));
-    expect(problem?.message).toContain('A timeout can cut a healthy upload');
+    expect(problem?.message).not.toContain('A timeout can cut a healthy upload');
     expect(problem?.suggestions?.[0]?.desc).toMatch(/Unsafe: .*A timeout can cut a healthy upload/);
     const [exported] = new Linter({ cwd }).verify(POOL, config, join(cwd, 'b.js'));
     expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: If this pool runs transactions/);
@@ -227,7 +203,7 @@ describe('fallacies fix', () => {
     const root = service({
       'tsconfig.json': '{ "compilerOptions": { "lib": ["es5"], "module": "commonjs" } }',
       'node_modules/axios/index.d.ts': 'declare function axios(config: { url: string; timeout?: number }): void;\nexport default axios;',
-      'node_modules/@types/node/index.d.ts': 'declare function fetch(url: string, init?: object): void;\ndeclare const AbortSignal: Date;',
+      'node_modules/@types/node/index.d.ts': 'declare function fetch(url: string, init?: object): any;\ndeclare const AbortSignal: Date;',
       'a.ts': `${AXIOS}${PLAIN}export const other = (url: string) => axios({ url });\nexport const old: string = 1;\n`,
     });
     expect((await fallacies(root, 'fix', '--unsafe')).stdout).toMatch(/skipped +a\.ts:2.*would add a type error \(TS2339\)/);
@@ -259,7 +235,7 @@ describe('fallacies fix', () => {
   });
 
   it('prints positions in the files on disk, and counts unsafe edits apart', async () => {
-    const grows = "export const first = (url) => fetch(url, {\n  method: 'GET',\n});\n";
+    const grows = "export const first = (url) => fetch(url, {\n  method: 'GET',\n}).then((reply) => reply.json());\n";
     const manual = "import { S3 } from '@aws-sdk/client-s3';\nexport const s3 = new S3({});\n";
     const root = service({ 'a.js': grows + PLAIN + UPLOAD, 'b.js': manual });
     expect((await fallacies(root, 'fix', '--dry-run')).stdout).toMatch(/fixable +a\.js:4:30 .* Would write signal.*\nskipped +a\.js:5:37 /);

@@ -6,9 +6,10 @@ import { Workspace } from '../../src/engine/workspace.ts';
 import { runCli, type CliResult } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const BEFORE = "// café 😀\nexport const load = (url) => fetch(url, {\n\tmethod: 'GET', // read\n});\n";
+const BEFORE = "// café 😀\nexport const load = (url) => fetch(url, {\n\tmethod: 'GET', // read\n}).then((reply) => reply.json());\n";
 const AFTER = BEFORE.replace('read\n', 'read\n\tsignal: AbortSignal.timeout(30000),\n');
-const RETRY = "import pRetry from 'p-retry';\nexport const run = (url) => pRetry(() => fetch(url), { retries: 4, factor: 1 });\n";
+const RETRY =
+  "import pRetry from 'p-retry';\nexport const run = (url) => pRetry(() => fetch(url).then((reply) => reply.json()), { retries: 4, factor: 1 });\n";
 
 function service(files: Record<string, string> = {}): string {
   const dependencies = { axios: '1.7.0', got: '14.4.0', ioredis: '5.4.1', sequelize: '6.37.0', 'p-retry': '6.2.1' };
@@ -43,7 +44,9 @@ describe('fallacies fix', () => {
     ['`${id}/a`', '`${id}/b`', 30_000],
   ])('beside a timed call of %s, gives %s %i ms, in the message and the edit', async (timed, untimed, ms) => {
     const timedCall = (limit: number) => `export const t${limit} = (id) => fetch(${timed}, { signal: AbortSignal.timeout(${limit}) });`;
-    const root = service({ 'a.js': [timedCall(800), timedCall(2500), `export const b = (id) => fetch(${untimed});`].join('\n') });
+    const root = service({
+      'a.js': [timedCall(800), timedCall(2500), `export const b = (id) => fetch(${untimed}).then((reply) => reply.json());`].join('\n'),
+    });
     const { findings } = await analyse({ root, contexts: ['server'], rules: ['require-timeout'] });
     expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining(`AbortSignal.timeout(${ms})`)]);
     expect(findings[0]?.edits).toHaveLength(1);

@@ -6,7 +6,7 @@ import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const READ = `export async function load() {
-  try { return await fetch('https://stock.acme.dev/items'); } catch (error) { throw new Error('no stock', { cause: error }); }
+  try { await fetch('https://stock.acme.dev/items'); } catch (error) { throw new Error('no stock', { cause: error }); }
 }\n`;
 const INSECURE = "import https from 'node:https';\nexport const agent = new https.Agent({ rejectUnauthorized: false });\n";
 const PAYS =

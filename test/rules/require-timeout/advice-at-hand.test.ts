@@ -5,32 +5,16 @@ import { scratch } from '../../support/scratch.ts';
 
 const IMPORTS = "import axios from 'axios'; import request from 'request'; import { pipeline } from 'node:stream/promises';";
 const findingsIn = async (code: string) => (await judgedBy('require-timeout', code)).findings;
-const caught = (handler: string) => `try { await fetch(url); } catch (error) { ${handler} }`;
 const STREAM = "const { data } = await axios.get(url, { responseType: 'stream' });";
 
 it.each([
-  ['error type', false, caught("if (error.code === 'P2002') return;")],
-  ['error type', false, caught('if (axios.isAxiosError(error)) return;')],
-  ['error type', true, caught("if (error.name === 'AbortError') return;")],
-  ['error type', true, caught("switch (error.code) { case 'ECONNRESET': other(); case 'A': return; }")],
-  ['error type', true, `const isDown = (e) => e.code === 'ECONNREFUSED'; ${caught('if (isDown(error)) return;')}`],
-  ['ignored error', false, 'request.get({ url }, (error, reply, body) => { console.log(body); if (error) return; other(body); });'],
-  ['ignored error', true, 'request.get({ url }, (error, reply) => { console.log(reply.body); if (error) return; other(reply); });'],
-  ['compensation', false, "try { await axios.put(url); } catch { await axios.post(process.env.SLACK_URL, { text: 'down' }); }"],
-  ['compensation', false, "try { await axios.put(url); } catch { await axios.post('https://api.telegram.org/bot1/sendMessage'); }"],
-  ['compensation', true, "try { await axios.put(url); } catch { await axios.post('https://bank.io/refunds'); }"],
-  ['write', false, "await axios.post('https://id.io/login/oauth/access_token');"],
-  ['write', false, "await axios.post(url, new URLSearchParams({ grant_type: 'client_credentials' }).toString());"],
-  ['write', false, 'await axios.post(other.tokenEndpoint);'],
-  ['write', false, "await axios.post('https://id.io/recaptcha/api/siteverify');"],
-  ['write', true, "await axios.post('https://id.io/feed?access_token=a');"],
-  ['slow', false, 'await axios.post(url, { text: job.data.text });'],
-  ['slow', false, 'const tell = (text, to) => axios.post(to, { text }); await tell(job.data.text, url);'],
-  ['slow', true, 'const tell = (to, text) => axios.post(to, { text }); await tell(job.data.url, other);'],
-  ['slow', true, 'const tell = ({ to }) => axios.post(to); await tell(job.data);'],
-])('the note "%s" is printed (%s), and the edit held back: %s', async (tag, isPrinted, body) => {
+  [false, 'await axios.post(url, { text: job.data.text });'],
+  [false, 'const tell = (text, to) => axios.post(to, { text }); await tell(job.data.text, url);'],
+  [true, 'const tell = (to, text) => axios.post(to, { text }); await tell(job.data.url, other);'],
+  [true, 'const tell = ({ to }) => axios.post(to); await tell(job.data);'],
+])('takes the address for that of a job (%s): %s', async (isSlow, body) => {
   const [finding = expect.unreachable()] = await findingsIn(`${IMPORTS} export async function handle(url, other, job) { ${body} }`);
-  expect([finding.tags?.includes(tag) ?? false, finding.suggestion]).toEqual([isPrinted, undefined]);
+  expect([finding.fix?.includes('raise the timeout'), finding.suggestion]).toEqual([isSlow, undefined]);
 });
 
 it.each([

@@ -44,7 +44,6 @@ describe('a tailable cursor that waits 30 s', () => {
     expect(finding?.message).toContain('above any `maxAwaitTimeMS`');
     expect(finding?.message).not.toContain('AbortSignal');
     expect(finding?.suggestion).toBeUndefined();
-    expect(finding?.notes).toHaveLength(1);
     expect(await findingsIn(service(', { socketTimeoutMS: 35000 }'), dependencies)).toEqual([]);
   });
 

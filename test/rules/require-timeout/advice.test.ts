@@ -287,10 +287,10 @@ it("advises a fetch for Supabase's client, which clears the finding", () => {
   expect(client('global: { fetch: (url, init) => fetch(url, { ...init, signal: AbortSignal.timeout(5000) }) }').verdict).toBe('holds');
 });
 
-it('gives a download its duration, and puts a crash before a slow call', () => {
+it('gives a download its duration, and a note only on its unhandled error', () => {
   const { fix, tags } = firstVerdict('export function start(url) { fetch(url).then((response) => response.blob()); }');
   expect(fix).toBe('Add `signal: AbortSignal.timeout(120000)` to this call. The time includes reading the body.');
-  expect(tags).toEqual(['unhandled error', 'download']);
+  expect(tags).toEqual(['unhandled error']);
 });
 
 it.each(["await db.query('BEGIN');", "await db.query('SELECT 1'); await settle({ db });"])(

@@ -1,20 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { preconditionNotes } from '../../../src/catalog/index.ts';
+import { isPrinted, preconditionNotes } from '../../../src/catalog/index.ts';
 import type { Precondition } from '../../../src/catalog/schema.ts';
 import { checkJson, fallacies } from '../../support/real-cli.ts';
 import { scratch } from '../../support/scratch.ts';
 
 const dependencies = { axios: '1.7.0', express: '4.21.0', got: '14.4.0', ioredis: '5.4.1', pg: '8.13.0', request: '2.88.2' };
-const service = (code: string) => scratch({ 'package.json': JSON.stringify({ dependencies }), 'a.js': code });
+const service = (code: string, settings = {}) =>
+  scratch({ 'package.json': JSON.stringify({ dependencies, fallacies: settings }), 'a.js': code });
 const findingsIn = async (code: string) => (await checkJson(service(code), '--rule', 'require-timeout')).findings;
 const findingIn = async (code: string) => (await findingsIn(code))[0] ?? expect.unreachable();
 
 const run = (body: string) => `export async function run(url, other) { ${body} }`;
-const LOAD = 'let kept; const load = () => fetch(process.env.STOCK);';
+const LOAD = 'let kept; const load = () => fetch(process.env.STOCK).then((reply) => reply.json());';
 const API = "import axios from 'axios'; const api = axios.create();";
 const APP = "import express from 'express'; const app = express();";
 const REDIS = "import Redis from 'ioredis'; const redis = new Redis();";
 const GOT = "import got from 'got';";
+const KNEX = "import knex from 'knex'; const db = knex({ client: 'mysql2', connection: { host: 'db' } });";
 const onApi = (body: string) => ({ shown: `${API}\n${run(body)}` });
 const onLoad = (body: string) => ({ shown: `${LOAD}\n${run(body)}` });
 
@@ -37,11 +39,8 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-forced-resend': {
     shown: `import { Etcd3 } from 'etcd3'; const etcd = new Etcd3();\n${run("await etcd.if(url, 'Version', '==', 1).then(other).commit();")}`,
   },
-  'no-repeated-write': onApi("for (;;) { try { return await api.post('/parcels'); } catch {} }"),
-  'no-compensation': onApi("try { await api.put('/parcel'); } catch { await other.refund(); }"),
   'no-created-id': onApi("return (await api.post('/parcels')).data.id;"),
   'no-keyless-write': onApi("await api.post('/parcels');"),
-  'read-only-post': { shown: `${API}\nexport const getPrices = () => api.post('/prices');` },
   'no-upload': onApi("await api.post('/parcels', new FormData());"),
   'no-download': { shown: `const get = (url) => fetch(url);\n${run('return (await get(url)).blob();')}` },
   'no-stream': onApi("await api.get('/a', { responseType: 'stream' });"),
@@ -54,16 +53,14 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-shared-client': { shown: `${REDIS} import { use } from 'some-queue'; ${run("await redis.get('a');")}\nuse(redis);` },
   'handled-error': onLoad('void load();'),
   'catching-handler': { shown: `${APP} ${LOAD}\napp.get('/', async () => { await load(); });` },
-  'checked-callback': { shown: `import request from 'request'; ${run('request.get({ url },\n(error, reply) => other(reply.body));')}` },
   'heard-error': { shown: `import http from 'node:http';\n${run('http.get(url, {}, other);')}` },
   'no-exit': onLoad('await load().catch(() => process.exit(1));'),
   'no-stored-promise': { shown: `${LOAD} ${run('const pending = load();\nkept = pending;')}` },
   'no-skipped-cleanup': { shown: `${LOAD} ${run('await load();\nother.release();')}` },
   'no-state-left': onLoad('kept = true;\nawait load();'),
-  'no-body-fallback': onLoad('return (await load()).json().catch(() => ({}));'),
+  'no-body-fallback': { shown: run('const reply = await fetch(url);\nreturn reply.json().catch(() => ({}));') },
   'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
   'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
-  'no-error-filter': { shown: `${LOAD} ${run("try { await load(); }\ncatch (error) { if (error.code !== 'ECONNRESET') throw error; }")}` },
   'no-skipped-entry': {
     guess: `${LOAD} const seen = new Map(); ${run('seen.delete(url); await load();\nseen.set(url, 1);')}`,
     hasPlace: true,
@@ -73,13 +70,15 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'catching-framework': { guess: `${APP} ${LOAD}\napp.get('/', async () => { try { await load(); } catch {} });`, hasPlace: true },
   'known-callers': { guess: `${LOAD} export const make = () => () => load();` },
   'known-error-path': { guess: `${LOAD} ${run('return { pending: load() };')}` },
+  'known-method': { guess: run('await fetch(new Request(other));') },
+  'known-body-read': { guess: run('return fetch(url);') },
   'known-requests': { guess: `${API} export default api;` },
-  'known-reaction': { guess: `${API} ${run("try { await api.put('/parcel'); } catch { await other.handle(); }")}` },
 };
 
 describe('every caution', () => {
   const all = Object.entries(CAUTIONS).map(([unmet, example]) => ({ ...preconditionNotes[unmet as Precondition], example }));
   const examples = all.flatMap(({ example, ...note }) => (typeof example === 'string' ? [] : { ...note, ...example }));
+  const withCode = examples.filter((one) => 'shown' in one);
 
   it('names an action', () => {
     const action =
@@ -87,11 +86,18 @@ describe('every caution', () => {
     expect(all.filter(({ text }) => !action.test(text))).toEqual([]);
   });
 
-  it.each(examples.filter((one) => 'shown' in one))('about other code names its place: $tag', async ({ tag, shown }) => {
+  it.each(withCode.filter(isPrinted))('about other code names its place: $tag', async ({ tag, shown }) => {
     const { tags = [], notes = [], suggestion } = await findingIn(shown);
     expect(tags).toContain(tag);
     expect(notes[tags.indexOf(tag)]).toMatch(/^[^{]*\ba\.js:2\b[^{]*$/);
     expect(suggestion).toBeUndefined();
+  });
+
+  it.each(withCode.filter((one) => !isPrinted(one)))('that is not printed is the reason of its edit: $tag', async ({ text, shown }) => {
+    const [finding] = (await checkJson(service(shown, { suggestedTimeout: 5000 }), '--rule', 'require-timeout')).findings;
+    const words = text.replace(/^.*?, so |^.*?\. /, '').replace(/\{.*/, '');
+    expect(finding?.unsafeSuggestion?.reason).toContain(words);
+    expect(finding?.message).not.toContain(words);
   });
 
   it.each(examples.filter((one) => 'guess' in one))('that is a guess only holds back the edit: $tag', async ({ text, guess, hasPlace }) => {
@@ -101,38 +107,43 @@ describe('every caution', () => {
 });
 
 it.each([
-  [['write'], "export const pollOrder = () => fetch('https://depot.io/parcels', { method: 'POST' });"],
-  [['write', 'long poll'], run("await fetch('https://depot.io/parcels?wait=30', { method: 'POST' });")],
-  [['payment', 'upload'], "export const upload = () => fetch('https://bank.io/charges', { method: 'POST' });"],
-  [['write'], `${API} ${run("try { await api.put('/a'); } catch { await other.handle(); } await api.post('/parcels');")}`],
+  [[], "export const pollOrder = () => fetch('https://depot.io/parcels', { method: 'POST' });"],
+  [['long poll'], run("await fetch('https://depot.io/parcels?wait=30', { method: 'POST' });")],
+  [['payment'], "export const upload = () => fetch('https://bank.io/charges', { method: 'POST' });"],
+  [[], `${API} ${run("try { await api.put('/a'); } catch { await other.handle(); } await api.post('/parcels');")}`],
   [['resent write'], `import request from 'requestretry'; ${run('await request.post({ url });')}`],
-  [['write'], `import request from 'requestretry'; ${run('await request.post({ url, maxAttempts: 1 });')}`],
+  [[], `import request from 'requestretry'; ${run('await request.post({ url, maxAttempts: 1 });')}`],
   [[], `import request from 'requestretry'; ${run('await request.get({ url });')}`],
   [['resent write'], `import agent from 'superagent'; ${run('await agent.post(url).retry(2);')}`],
-  [['write'], `${GOT} ${run('await got.post(url);')}`],
-  [['write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST' });")}`],
-  [['write'], `import retrying from 'fetch-retry'; const send = retrying(fetch); ${run("await send(url, { method: 'POST' });")}`],
+  [[], `${GOT} ${run('await got.post(url);')}`],
+  [[], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST' });")}`],
+  [[], `import retrying from 'fetch-retry'; const send = retrying(fetch); ${run("await send(url, { method: 'POST' });")}`],
   [[], `import { Worker } from 'bullmq'; ${LOAD} export const worker = new Worker('stock', async () => { await load(); });`],
   [['resent write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST', retry: 2 });")}`],
-  [
-    ['late read'],
-    run('for (const reply of await Promise.all(url.map((one) => fetch(one)))) await other(await reply.json()), await other();'),
-  ],
-  [[], run('for (const one of url) { const reply = await fetch(one); await reply.json(); await other(); }')],
-  [[], run('const reply = await fetch(url); if (!reply.ok) { await other(); return; } return reply.json();')],
-  [['body fallback'], run('const reply = await fetch(url); try { return await reply.json(); } catch { return {}; }')],
-  [[], run("const reply = await fetch(url); if (!reply.ok) other(await reply.text().catch(() => ''));")],
-  [[], run('return (await fetch(url)).json().catch((error) => { throw error; });')],
-  [
-    [],
-    `import { trace } from 'some-tracer'; ${LOAD} const guard = (fn) => { return trace(async () => await fn()); }; export const GET = guard(load);`,
-  ],
-  [
-    ['stored promise'],
-    `import { trace } from 'some-tracer'; ${LOAD} const get = async () => trace(load); ${run('return (kept ??= get());')}`,
-  ],
+  [['created id'], `${API} ${run("await api.post('/pings'); return (await api.post('/parcels')).data.id;")}`],
+  [[], `${API} export const getParcel = async () => (await api.post('/parcels')).data.id;`],
+  [['unhandled error'], `${KNEX} ${run("const rows = db('a').select(); rows.then(other);")}`],
+  [[], `${KNEX} ${run("const rows = db('a').select(); await other(); await rows;")}`],
 ])('cautions of %j: %s', async (tags, code) => {
   expect((await findingIn(code)).tags ?? []).toEqual(tags);
+});
+
+it.each([
+  [
+    'before the `await`',
+    true,
+    'for (const reply of await Promise.all(url.map((one) => fetch(one)))) await other(await reply.json()), await other();',
+  ],
+  ['before the `await`', false, 'for (const one of url) { const reply = await fetch(one); await reply.json(); await other(); }'],
+  ['before the `await`', false, 'const reply = await fetch(url); if (!reply.ok) { await other(); return; } return reply.json();'],
+  ['The fallback', true, 'const reply = await fetch(url); try { return await reply.json(); } catch { return {}; }'],
+  ['The fallback', false, "const reply = await fetch(url); if (!reply.ok) other(await reply.text().catch(() => ''));"],
+  ['The fallback', false, 'return (await fetch(url)).json().catch((error) => { throw error; });'],
+  ['is stored', false, 'const guard = (fn) => { return trace(async () => await fn()); }; kept = guard(() => fetch(url));'],
+  ['is stored', true, 'const get = async () => trace(() => fetch(url)); return (kept ??= get());'],
+])('gives "%s" as a reason (%s): %s', async (words, isGiven, body) => {
+  const { unsafeSuggestion } = await findingIn(`import { trace } from 'some-tracer'; let kept; ${run(body)}`);
+  expect(unsafeSuggestion?.reason.includes(words) ?? false).toBe(isGiven);
 });
 
 it.each([

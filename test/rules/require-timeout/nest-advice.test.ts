@@ -30,7 +30,7 @@ describe.each(['', 'HttpModule', 'HttpModule.register({})', 'HttpModule.register
       ["get('https://a.example.com/rates')", /timeout: 30000\b/, /may still/],
       ["get('https://a.example.com/rates', { timout: 500 })", /timeout: 30000\b/, /500/],
       ["get('https://a.example.com/logo', { responseType: 'arraybuffer' })", /timeout: \d/, /may still/],
-      ["post('https://a.example.com/orders', order)", /partner\.ts:11/, /payment/],
+      ["post('https://a.example.com/orders', order)", /timeout: 30000\b/, /payment/],
       ["post('https://a.example.com/transfers', { amount: order.amount })", /timeout: 120000.*may still go through/, /timeout: 30000/],
       ["post('https://api.openai.com/v1/chat/completions', order)", /timeout: 300000/, /payment/],
       ["post('https://a.example.com/files', new FormData())", /timeout: 600000/, /payment/],

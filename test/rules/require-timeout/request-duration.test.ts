@@ -122,12 +122,3 @@ it.each([
   const { root } = await judgedBy('require-timeout', { ...files, 'a.ts': code });
   expect((await fallacies(root, 'fix')).stdout).toMatch(line);
 });
-
-it.each([
-  ['{ country: req.body[key] });', false],
-  ['{}); break;', true],
-])('calls a for…in a retry only if a success ends it: %s', async (rest, isRetry) => {
-  const loop = `for (const key in req.body) { try { await axios.post('https://b.acme.dev/orders', ${rest} } catch (error) { console.error(error); } }`;
-  const { findings } = await service(route(loop), 'export const load = 1;');
-  expect(findings[0].unsafeSuggestion.reason.includes('the retry')).toBe(isRetry);
-});

@@ -97,7 +97,12 @@ describe('a bare HttpModule', () => {
   it('is registered in `imports` only, and only with --unsafe', async () => {
     const code = nest('imports: [HttpModule], exports: [HttpModule]');
     expect((await fixed(code, '--unsafe')).code).toBe(nest('imports: [HttpModule.register({ timeout: 30000 })], exports: [HttpModule]'));
-    expect(await fixed(code)).toEqual({ code, stdout: expect.stringContaining('an axios instance of its own') as unknown });
+    expect(await fixed(code)).toEqual({ code, stdout: expect.stringContaining('its own axios instance') as unknown });
+  });
+
+  it('is told how to keep the interceptors of the global instance', async () => {
+    const [finding] = (await checkJson(project(nest('imports: [HttpModule]')))).findings;
+    expect(finding?.fix).toMatch(/if it needs an interceptor.*`axiosRef\.defaults\.timeout`/);
   });
 
   it.each([
@@ -117,7 +122,7 @@ describe('a duration from an ignored option', () => {
     ['timout: 1000', 'Your `timout` of 1 s has never applied'],
     ['timeout: input ? 1000 : 2000', 'Your `timeout` has never applied'],
   ])('is not adopted in silence: %s', async (option, warning) => {
-    const code = inFunction(`return await fetch('${API}/rates', { ${option} });`);
+    const code = inFunction(`await fetch('${API}/rates', { ${option} });`);
     expect((await checkJson(project(code))).findings.map(({ fix }) => fix)).toEqual([expect.stringContaining(warning)]);
     const { stdout } = await fixed(code);
     expect(stdout).toMatch(/^fixed/m);
@@ -125,7 +130,7 @@ describe('a duration from an ignored option', () => {
   });
 
   it('needs no warning from 5 s on', async () => {
-    const { stdout, code } = await fixed(inFunction(`return await fetch('${API}/rates', { timeout: 5000 });`));
+    const { stdout, code } = await fixed(inFunction(`await fetch('${API}/rates', { timeout: 5000 });`));
     expect(code).toContain('AbortSignal.timeout(5000)');
     expect(stdout).not.toContain('never applied');
   });
@@ -143,11 +148,11 @@ describe('a duration from an ignored option', () => {
   });
 });
 
-it('does not say of resend, which returns its errors, that a timeout may end the process', async () => {
+it('does not say of resend, which returns its errors, that a timeout goes unhandled', async () => {
   const unawaited = (setUp: string, call: string) =>
     said({ resend: '6.38.0' }, `${setUp}\nasync function greet(to) { await ${call}; }\nsetInterval(() => { greet('a'); }, 1000);`);
   const text = await unawaited("import { Resend } from 'resend'; const mail = new Resend('key');", 'mail.emails.send({ to })');
   expect(text).toContain('does not throw');
-  expect(text).not.toContain('end the process');
-  expect(await unawaited('', `fetch('${API}/mails')`)).toContain('end the process');
+  expect(text).not.toContain('goes unhandled');
+  expect(await unawaited('', `fetch('${API}/mails')`)).toContain('goes unhandled');
 });

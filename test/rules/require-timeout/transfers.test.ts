@@ -43,7 +43,7 @@ it.each([
   `const attachments = [{ color: 'red' }]; attachments.push(input); ${attached('attachments')}`,
 ])('allows for a possible transfer in %s', async (body) => {
   const text = await advice(body);
-  expect(text).toMatch(/healthy (upload|stream)/);
+  expect(text).toMatch(/\b600000\b|healthy transfer or stream/);
   expect(text).not.toMatch(/\b30000\b/);
 });
 
@@ -55,7 +55,7 @@ it.each([
     export async function run(input, out) { (await openStream(input)).pipe(out); }`;
   const text = await said({ pg: '8.23.1' }, code);
   expect(text).toContain('_timeout');
-  expect(text.includes('healthy stream')).toBe(streams);
+  expect(text.includes('raise the timeout')).toBe(streams);
   expect(text).not.toContain('healthy transfer');
 });
 

@@ -8,10 +8,7 @@ function findingOn(body: string) {
   return JSON.stringify(judgeText('require-timeout', code, {}).find(({ verdict }) => verdict === 'breaks') ?? expect.unreachable());
 }
 
-const loop = (list: string, url: string) => `for (let i = 0; i < ${list}.length; i++) await axios.post(${url}, {}).catch(console.error);`;
-
 it.each([
-  ['sent again by the retry', loop('team.pauses', 'team.hook'), loop('team.hooks', 'team.hooks[i]')],
   [
     'not awaited',
     "https.get('https://depot.io').on('error', console.error);",

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { said } from '../../support/rules/advice-text.ts';
+
+const octokit = (name: string, options = '') =>
+  `import { Octokit } from '${name}'; const github = new Octokit({ ${options} }); export const me = () => github.request('GET /user');`;
+
+it.each([
+  ['@octokit/rest', '18.12.0'],
+  ['@octokit/core', '3.6.0'],
+  ['octokit', '1.8.1'],
+])('advises %s %s, which sends with node-fetch, its own timeout', async (name, version) => {
+  const text = await said({ [name]: version }, octokit(name));
+  expect(text).toContain('`request: { timeout: 5000 }`');
+  expect(text).not.toContain('300 s');
+  expect(await said({ [name]: version }, octokit(name, 'request: { timeout: 5000 }'))).toBe('');
+});
+
+it.each([
+  [{ '@octokit/rest': '19.0.13' }, true],
+  [{ '@octokit/rest': '22.0.1' }, false],
+  [{ '@octokit/rest': '22.0.1', '@octokit/core': '3.6.0' }, false],
+])('advises %j to wrap the global fetch, and says that it may be missing (%s)', async (dependencies, mayLackFetch) => {
+  const text = await said(dependencies, octokit('@octokit/rest'));
+  expect(text).toContain('await fetch(');
+  expect(text.includes('Node.js 16')).toBe(mayLackFetch);
+});
+
+it('advises Gemini a signal on each call, below the limit that it has', async () => {
+  const advice = (options: string, version = '0.24.1') =>
+    said(
+      { '@google/generative-ai': version },
+      `import { GoogleGenerativeAI } from '@google/generative-ai'; const model = new GoogleGenerativeAI('k').getGenerativeModel({ model: 'm' });
+      export const ask = (text) => model.generateContent(text, ${options});`,
+    );
+  const code = '{ signal: AbortSignal.timeout(240000) }';
+  expect(await advice('')).toContain(code);
+  expect(await advice(code)).toBe('');
+  expect(await advice('', '0.15.0')).toContain('0.16.0 or later');
+});
+
+it('advises Mistral 1 less than the limit that it has', async () => {
+  const code = "import { Mistral } from '@mistralai/mistralai'; const ai = new Mistral({}); export const ask = () => ai.chat.complete({});";
+  expect(await said({ '@mistralai/mistralai': '1.15.1' }, code)).toContain('timeoutMs: 240000');
+});
+
+it.each([
+  ['make-fetch-happen', 'base.defaults({ timeout: 600000 }).defaults({ cache: "no-store" })', false],
+  ['make-fetch-happen', 'base.defaults({ timeout: 600000 }).defaults({}).defaults({})', false],
+  ['make-fetch-happen', 'base.defaults({ timeout: 600000 }).defaults({ timeout: 0 })', true],
+  ['make-fetch-happen', 'base.defaults({ cache: "no-store" }).defaults({})', true],
+  ['got', 'base.extend({ timeout: { request: 600000 } }).extend({})', false],
+  ['got', 'base.extend({}).extend({})', true],
+])('reads a chain of defaults of %s: %s', async (name, client, isReported) => {
+  const text = await said({}, `import base from '${name}'; const api = ${client}; export const load = (url) => api(url);`);
+  expect(text !== '').toBe(isReported);
+});
