@@ -161,7 +161,7 @@ export const nextServer = {
   package: 'next',
   actionDirective: 'use server',
   clientDirective: 'use client',
-  pagesRouter: /^(?:src\/)?pages\//,
+  appRouter: /^(?:src\/)?app\//,
   versionsWithAfter: '>=15.1.0-0',
   keepAlive: '`after()` from `next/server`',
 };

@@ -156,10 +156,12 @@ function frameworkEntries(program: Program, unit: FileUnit): readonly Serverless
   ];
   const registered = runsRegisteredRoutes ? entriesIn(program, unit).filter(isRegistered) : [];
   const version = program.binder.packageVersion(unit.path, nextServer.package);
-  const hasAfter = versionSatisfies(version, nextServer.versionsWithAfter) === 'yes' && !nextServer.pagesRouter.test(path);
-  const frameworkKeepAlive = delivery.keepAlive !== undefined && hasAfter ? nextServer.keepAlive : undefined;
+  // `after()` throws under the Pages Router, which may serve any other file, and any route that code registers.
+  const isInAppRouter = nextServer.appRouter.test(path) || directives.includes(nextServer.actionDirective);
+  const hasAfter = isInAppRouter && versionSatisfies(version, nextServer.versionsWithAfter) === 'yes';
+  const after = delivery.keepAlive !== undefined && hasAfter ? nextServer.keepAlive : undefined;
   const keepAlive = delivery.keepAliveNeedsOwnHandler === true ? undefined : delivery.keepAlive;
-  const entriesWith = (call: string | undefined, routes: readonly Handlers[]): readonly ServerlessEntry[] =>
+  const entriesWith = (call: string | undefined, routes: readonly Handlers[], frameworkKeepAlive?: string): readonly ServerlessEntry[] =>
     routes.map(({ span, handlers }) => ({ span, handlers, delivery, keepAlive: call, frameworkKeepAlive }));
-  return [...entriesWith(keepAlive, found), ...entriesWith(keepAlive ?? delivery.keepAliveInRegisteredRoute, registered)];
+  return [...entriesWith(keepAlive, found, after), ...entriesWith(keepAlive ?? delivery.keepAliveInRegisteredRoute, registered)];
 }

@@ -33,6 +33,22 @@ describe('a send that is left running', () => {
     expect(await inFiles(files, { next })).toEqual(saying(advice));
   });
 
+  it.each(['server/loans.ts', 'app/server/loans.ts'])('is not handed to after() in the router %s, which pages/api serves', async (path) => {
+    const files = {
+      'vercel.json': '{}',
+      [path]: `import { initTRPC } from '@trpc/server'; const t = initTRPC.create();
+        export const loans = t.router({ lend: t.procedure.mutation(async () => { void ${SEND}; }) });`,
+      'pages/api/[trpc].ts': `import { createNextApiHandler } from '@trpc/server/adapters/next'; import { loans } from '../../${path}';
+        export default createNextApiHandler({ router: loans });`,
+    };
+    expect(await inFiles(files, { next: '16.1.6', '@trpc/server': '11.0.0' })).toEqual(saying('pass its promise to `waitUntil()`'));
+  });
+
+  it('is handed to after() in a server action outside app/', async () => {
+    const files = { 'vercel.json': '{}', 'actions/ship.ts': `'use server'; export async function ship() { void ${SEND}; }` };
+    expect(await inFiles(files, { next: '16.1.6' })).toEqual(saying('pass its promise to `after()`'));
+  });
+
   it("is not handed to a Worker's ctx by a framework's route", async () => {
     const inHono = (body: string) =>
       inFiles({
