@@ -1,18 +1,7 @@
 import { mysqld } from '../daemons/mysqld.ts';
-import {
-  CRASHES,
-  CURED,
-  DIES,
-  EXITS,
-  exitsOn,
-  LOGS,
-  NEVER_RECONNECTS,
-  reconnecting,
-  restartsBy,
-  type Subject,
-  type Suite,
-} from './suite.ts';
+import { CRASHES, CURED, DIES, EXITS, exitsOn, LOGS, reconnecting, reconnectsOn, restartsBy, type Subject, type Suite } from './suite.ts';
 
+const NEVER_RECONNECTS = ['Use a pool', ...reconnectsOn('error')];
 const OPTIONS = "{ host: '127.0.0.1', port: Number(process.env.PORT), user: 'root' }";
 
 function subjectsOf(module: 'mysql2' | 'mysql2/promise'): readonly Subject[] {
@@ -28,7 +17,7 @@ function subjectsOf(module: 'mysql2' | 'mysql2/promise'): readonly Subject[] {
     { ...program('a listener that logs', `const ${connect} db${LOGS};`), ...DIES, prints: NEVER_RECONNECTS },
     { ...program('pool', `const db = mysql.createPool(${OPTIONS});`), ...CURED },
     {
-      ...program('reconnect', `let db; ${reconnecting(`${connect} db.on('error', reconnect); db.on('end', reconnect); await probe();`)}`),
+      ...program('reconnect', `let db; ${reconnecting(`${connect} db${LOGS}; db.on('error', reconnect); await probe();`)}`),
       ...CURED,
     },
     { ...program('exit', `const ${connect} db${exitsOn('error')}; db${exitsOn('end')};`), ...EXITS },

@@ -6,10 +6,13 @@ import {
   EXITS,
   exitsOn,
   hearing,
+  hearingOnce,
   LOGS,
-  NEVER_RECONNECTS,
+  MULTIPLIES,
   ON_BORROWED,
   reconnecting,
+  reconnectingEachTime,
+  reconnectsOn,
   restartsBy,
   THROWS,
   type Subject,
@@ -18,6 +21,7 @@ import {
 
 type Program = Pick<Subject, 'client' | 'beside' | 'source'>;
 
+const NEVER_RECONNECTS = ['Use a pool', ...reconnectsOn('end')];
 const LENDING_POOL = [ON_BORROWED, '`release()` in `finally`'];
 const OPTIONS = "host: '127.0.0.1', port: Number(process.env.PORT), user: 'postgres', database: 'postgres'";
 const BOTH = `pool${LOGS}; pool${ON_BORROWED};`;
@@ -58,15 +62,18 @@ const REPLACED = `${notifying('pool')} ${reconnecting(`
 const single = (listener: string): Program =>
   pg(`${notifying('client')} const client = new pg.Client({ ${OPTIONS} }); ${listener} await client.connect(); ${LISTEN}`);
 // A query on a client whose connect() failed waits forever, so only a connected one is handed out.
-const RECONNECTS = pg(
-  `${notifying('current')} let current; ${reconnecting(`
+const replaced = (keepOpen: typeof reconnecting, listeners: string): Program =>
+  pg(
+    `${hearingOnce(`current.query("SELECT pg_notify('once' || $2, $1)", [text, process.pid])`)} let current; ${keepOpen(`
   const client = new pg.Client({ ${OPTIONS} });
   client${LOGS};
-  client.on('end', reconnect);
+  ${listeners}
   await client.connect();
   current = client;
-  ${LISTEN}`)}`,
-);
+  client.on('notification', ({ payload }) => hear(payload));
+  await client.query('LISTEN once' + process.pid);`)}`,
+  );
+const ON_END = "client.on('end', reconnect);";
 
 const BOSS: Program = {
   client: ['pg-boss', '10.4.2'],
@@ -182,7 +189,12 @@ export const postgres: Suite = {
     { title: 'LISTEN, both listeners, a replaced client', ...pool(BOTH, REPLACED), ...CURED },
     { title: 'Client, no listener', ...single(''), ...CRASHES, prints: NEVER_RECONNECTS },
     { title: 'Client, a listener that logs', ...single(`client${LOGS};`), ...DIES, prints: NEVER_RECONNECTS },
-    { title: 'Client, reconnect', ...RECONNECTS, ...CURED },
+    { title: 'Client, reconnect', ...replaced(reconnecting, ON_END), ...CURED },
+    {
+      title: 'Client, reconnect on each event',
+      ...replaced(reconnectingEachTime, `client.once('error', reconnect); client.once('connect', () => { ${ON_END} });`),
+      ...MULTIPLIES,
+    },
     { title: 'Client, exit', ...single(`client${exitsOn('error')};`), ...EXITS },
     { title: 'worker, no listener', ...BOSS, ...CRASHES, prints: [LOGS] },
     { title: 'worker, after fix', ...BOSS, ...CURED, isFixed: true },

@@ -1,6 +1,6 @@
 import type { DaemonKind, DaemonName } from '../daemons/daemon.ts';
 
-/** `dead`: the process lives, but its work fails or hangs. `exits`: it ends with `EXIT_CODE`. `overlaps`: it works on without its lock. */
+/** `dead`: the process lives, but its work fails or hangs. `exits`: it ends with `EXIT_CODE`. `overlaps`: it works on without its lock, or hears one message twice. */
 export type Outcome = 'works' | 'dead' | 'crashes' | 'exits' | 'overlaps';
 
 export interface Subject {
@@ -41,7 +41,13 @@ export const restartsBy = (...signals: readonly NodeJS.Signals[]): Suite['steps'
 export const EXIT_CODE = 70;
 export const LOGS = ".on('error', (error) => console.error(error.message))";
 export const ON_BORROWED = `.on('connect', (client) => client${LOGS})`;
-export const NEVER_RECONNECTS = ['Use a pool', 'reconnect with backoff', 'only once it has connected', 'subscribe again', 'Or exit'];
+export const reconnectsOn = (event: string): readonly string[] => [
+  `with backoff, only on \`'${event}'\` or a failed connect`,
+  'a single timer',
+  'only once it has connected',
+  'subscribe again',
+  'Or exit',
+];
 export const THROWS = ".on('error', (error) => { throw error; })";
 export const exitsOn = (event: string): string => `.on('${event}', () => process.exit(${EXIT_CODE}))`;
 
@@ -70,3 +76,23 @@ export const reconnecting = (open: string): string => `
     failures = 0;
   }
   await open();`;
+
+/** A wrong cure: each call of `reconnect()` opens a client of its own. */
+export const reconnectingEachTime = (open: string): string => reconnecting(open).replace('clearTimeout(timer);', '');
+export const MULTIPLIES = { expected: ['works', 'overlaps'] } as const;
+
+/** Like `hearing`, but it waits until no reconnect can be pending, and tells if subscribers call `hear` twice for one message. */
+export const hearingOnce = (send: string): string => `
+  const heard = [], hear = (text) => heard.push(text);
+  const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+  export async function probe({ round }) {
+    let text = round;
+    await ${send};
+    if (!heard.includes(round)) throw new Error('nothing heard');
+    await pause(2000);
+    text = crypto.randomUUID();
+    await ${send};
+    while (!heard.includes(text)) await pause(50);
+    await pause(300);
+    if (heard.filter((one) => one === text).length > 1) process.send('overlaps ' + round);
+  }`;

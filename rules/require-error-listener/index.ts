@@ -71,8 +71,12 @@ function effectOf({ facts: { recovers }, isCaught }: ConnectionSite): string {
 }
 
 function cureFor({ facts, state, unheardBorrowers }: ConnectionSite): string {
+  if (facts.takesSetup) return variants.recovery;
   if (state === 'givesUp') return variants.givesUp.replace('{strategy}', facts.strategy ?? '');
-  if (facts.recovers === 'never') return variants.neverReconnects;
+  if (facts.endsWith !== undefined) {
+    const reconnect = variants.neverReconnects.replace('{event}', facts.endsWith);
+    return facts.hasSqlSession ? `${variants.preferPool} ${reconnect}` : reconnect;
+  }
   return unheardBorrowers.length > 0 ? variants.lendingPool : fix;
 }
 

@@ -8,6 +8,10 @@ export interface DropFacts {
   readonly when?: Condition;
   /** `always`: also after an uncaught exception that the process survives. */
   readonly recovers: 'always' | 'if-heard' | 'never';
+  /** If it never recovers: the event that every drop emits. */
+  readonly endsWith?: 'close' | 'end' | 'error';
+  /** With `recovery: { setup }` it reconnects, and restores only what `setup` opens. */
+  readonly takesSetup?: true;
   /** While it reconnects, it throws no `'error'` for want of a listener. */
   readonly needsNoListener?: true;
   /** It has no connection before this method is called. */
@@ -50,7 +54,13 @@ const redis3 = {
   evidence: source('3.1.2', 'index.js', "a socket error is emitted as 'error'; with retry_strategy, only once that gives up"),
 } as const;
 const single = { kind: 'connection', recovers: 'never' } as const;
-const session = { ...single, hasSqlSession: true } as const;
+const session = { ...single, hasSqlSession: true, endsWith: 'error' } as const;
+const amqp = {
+  ...single,
+  libraries: ['amqplib'],
+  takesSetup: true,
+  evidence: source('2.3.1', 'lib/recovery.js', 'it reconnects only with the recovery option, and then calls setup again'),
+} as const;
 
 /** The first that matches applies. */
 export const dropFacts: readonly DropFacts[] = [
@@ -76,20 +86,21 @@ export const dropFacts: readonly DropFacts[] = [
     needsNoListener: true,
     evidence: source('5.11.1', 'built/Redis.js', "silentEmit() logs an 'error' that has no listener"),
   },
-  {
-    libraries: ['amqplib'],
-    kind: 'connection',
-    when: { written: 'recovery' },
-    recovers: 'if-heard',
-    strategy: 'recovery',
-    evidence: source('2.3.1', 'lib/recovery.js', 'it reconnects only with the recovery option'),
-  },
+  { ...amqp, when: { written: 'recovery' }, recovers: 'if-heard', strategy: 'recovery' },
+  { ...amqp, when: { package: 'amqplib', versions: '>=1.1.0' } },
   {
     ...single,
     libraries: ['amqplib'],
+    endsWith: 'close',
     evidence: source('0.10.9', 'lib/connection.js', "onSocketError() emits 'error' and closes for good"),
   },
-  { ...session, libraries: ['pg'], openedBy: 'connect', evidence: source('8.23.1', 'lib/client.js', 'a lost connection is not restored') },
+  {
+    ...session,
+    libraries: ['pg'],
+    openedBy: 'connect',
+    endsWith: 'end',
+    evidence: source('8.23.1', 'lib/client.js', 'a lost connection is not restored'),
+  },
   { ...session, libraries: ['mysql'], evidence: source('2.18.1', 'Readme.md', 'a terminated connection cannot be re-connected') },
   {
     ...session,

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { cures } from '../../../rules/shared/advice/cures.ts';
 import { judgedBy } from '../../support/outcome.ts';
+import { findingsOf } from '../../support/run-case.ts';
 
 const POOL = "import { Pool } from 'pg';\nexport const c = new Pool();\n";
 const DRIZZLE = `${POOL} import { drizzle } from 'drizzle-orm/node-postgres'; import { sql } from 'drizzle-orm'; export const db = drizzle(c);`;
@@ -31,7 +32,7 @@ it.each([
   ["another pool's lock", 'edit', `${POOL} const d = new Pool(); d${LOG} await d.query(${LOCK});`],
   [
     "a single client's lock",
-    'sessionLock neverReconnects',
+    'sessionLock neverReconnects preferPool',
     `${POOL.replaceAll('Pool', 'Client')} await c.connect(); await c.query(${LOCK});`,
   ],
   ['Redis beside a lock', 'nodeRedis', `${redis('')} export const lead = (db) => db.query(${LOCK});`],
@@ -39,8 +40,22 @@ it.each([
 ])('advises for %s: %s', async (_, expected, source) => {
   const { findings } = await judgedBy('require-error-listener', { 'src/db.ts': source });
   const advised = findings.map(({ message, suggestion }) => {
-    const printed = Object.entries(cures.errorListener.variants).filter(([, text]) => message.includes(text));
+    const printed = Object.entries(cures.errorListener.variants).filter(([, text]) => message.includes(text.replace('{event}', 'end')));
     return [...printed.map(([name]) => name), ...(suggestion ? ['edit'] : [])].join(' ');
   });
   expect(advised).toEqual([expected]);
+});
+
+it.each([
+  ['0.10.9', '', "only on `'close'`"],
+  ['1.1.0', '', '`{ recovery: { setup } }`'],
+  ['2.3.1', ', { recovery: true }', 'consumers in `setup`'],
+])('tells amqplib %s%s to reconnect once, and names no pool', async (amqplib, options, advice) => {
+  const files = new Map([
+    ['package.json', JSON.stringify({ dependencies: { amqplib } })],
+    ['src/broker.ts', `import amqp from 'amqplib'; export const broker = await amqp.connect(process.env.BROKER_URL${options});`],
+  ]);
+  const fixes = (await findingsOf(files, { rules: ['require-error-listener'] })).map(({ fix }) => fix);
+  expect(fixes).toEqual([expect.stringContaining(advice)]);
+  expect(fixes.join()).not.toContain('pool');
 });

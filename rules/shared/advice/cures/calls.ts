@@ -99,7 +99,10 @@ export const callCures = {
         'While it reconnects, commands wait. If the service must work without Redis, set `{setting}`, and handle failed commands.',
       givesUp: 'Let `{strategy}` reconnect without limit; or exit when it gives up, if a supervisor restarts the process.',
       neverReconnects:
-        'Use a pool for queries. Otherwise, when the connection fails or closes, reconnect with backoff, use the new client only once it has connected, and subscribe again. Or exit, if a supervisor restarts the process. A listener that only logs leaves the client dead.',
+        "Log each `'error'`. Reconnect with backoff, only on `'{event}'` or a failed connect. Keep a single timer for that, or one drop opens several clients. Use the new client only once it has connected, and subscribe again. Or exit, if a supervisor restarts the process.",
+      preferPool: 'Use a pool for queries, or else do as follows.',
+      recovery:
+        "Connect with `{ recovery: { setup } }`, and log each `'error'`. Open lasting channels and consumers in `setup`, or they stay closed after a reconnect.",
     },
     condition:
       'The client reconnects without limit, and the listener is added with `on`, not `once`. Calls that run during the outage may still fail. A pg pool that replaces a single client needs its own listeners.',
@@ -114,6 +117,7 @@ export const callCures = {
       nodeRedis: { lab: 'restarts', ids: ['redis', 'optional-redis'] },
       givesUp: { lab: 'restarts', ids: ['redis', 'optional-redis'] },
       neverReconnects: { lab: 'restarts', ids: ['postgres', 'mysql', 'rabbitmq'] },
+      recovery: { lab: 'restarts', ids: ['rabbitmq'] },
     },
   },
   propagateError: {
