@@ -75,6 +75,7 @@ const OTHERS = {
   'amqp-connection-manager': '5.0.0',
   amqplib: '0.10.9',
   'axios-0': 'npm:axios@0.21.4',
+  bull: '4.16.5',
   consul: '2.0.1',
   'cross-fetch': '4.1.0',
   dockerode: '5.0.1',

@@ -116,9 +116,9 @@ export interface ClientOperation extends OperationBase {
   readonly through?: { readonly option: string };
   /**
    * The roles of the client's connections, for a client whose `adopts` value may be a factory that is called with each role.
-   * `names` lists all roles. `waiting` lists the roles that only block or subscribe.
+   * `names` lists all roles. `waiting` lists the roles that only block or subscribe. `timeout` is the option that the others need.
    */
-  readonly connections?: { readonly names: readonly string[]; readonly waiting: readonly string[] };
+  readonly connections?: { readonly names: readonly string[]; readonly waiting: readonly string[]; readonly timeout: string };
   /** The call registers named queues, or defaults for all queues. Classes get a queue injected by its name. */
   readonly registers?: true;
   /**

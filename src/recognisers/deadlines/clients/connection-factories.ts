@@ -3,14 +3,17 @@
  * `'bclient'`, and only some of those roles may have a command timeout.
  */
 import { factsOf } from '../../../link/callgraph/index.ts';
+import { Mentions } from '../../../link/dataflow/index.ts';
 import { equalitiesOf, innerBlocks, isRegion, type Block, type FileUnit, type SwitchRegion, type ValueId } from '../../../link/ir/index.ts';
-import { possibleValuesOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { creationOptions, optionAt, possibleValuesOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 
 type Roles = readonly string[];
 
 interface FactoryConnection {
   readonly creation: CallRef;
   readonly roles: Roles;
+  /** `new Redis(url, type === 'client' ? { commandTimeout } : waiting)`. Which role gets the timeout is not decided. */
+  readonly mayBeBounded: boolean;
 }
 
 interface GuardedReturn {
@@ -20,15 +23,25 @@ interface GuardedReturn {
 }
 
 /** The connections that a factory returns, with their roles. An unguarded `return` gets the roles left over by the guarded ones. */
-export function factoryConnections(program: Program, factory: FunctionValue, allRoles: Roles): readonly FactoryConnection[] {
+export function factoryConnections(
+  program: Program,
+  factory: FunctionValue,
+  allRoles: Roles,
+  timeout: string,
+): readonly FactoryConnection[] {
   const { unit, frame } = factory;
   const facts = factsOf(factory);
-  const returns = guardedReturns(unit, facts?.body ?? [], facts?.parameters[0]?.value, []);
+  const role = facts?.parameters[0]?.value;
+  const returns = guardedReturns(unit, facts?.body ?? [], role, []);
+  const mayHaveTimeout = (creation: CallRef): boolean =>
+    possibleValuesOf(optionAt(program, creationOptions(program, creation), timeout)).some(({ is }) => is !== 'undefined');
   const remainingRoles = allRoles.filter((role) => !returns.some(({ roles }) => roles.includes(role)));
   return returns.flatMap(({ value, roles }) => {
     const results = value === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id: value, frame }));
     const creations = results.flatMap((result) => (result.is === 'library' ? (result.creation ?? []) : []));
-    return creations.map((creation) => ({ creation, roles: roles.length > 0 ? roles : remainingRoles }));
+    const dependsOnRole = role !== undefined && value !== undefined && new Mentions(unit, [role]).in(value);
+    const mayBeBounded = dependsOnRole && creations.some(mayHaveTimeout);
+    return creations.map((creation) => ({ creation, roles: roles.length > 0 ? roles : remainingRoles, mayBeBounded }));
   });
 }
 
