@@ -4,7 +4,7 @@ import { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import { portOf } from '../servers/listen.ts';
-import { deliver, deliverCheckout } from './stripe.ts';
+import { deliver, deliverCheckout, deliverDecline } from './stripe.ts';
 
 export type RequestFault = 'none' | 'refused' | 'timeout';
 
@@ -74,9 +74,10 @@ function isApp(exported: unknown): boolean {
   return typeof exported === 'function' && 'listen' in exported;
 }
 
-/** Sends an Express app a request with this method, a checkout's events, or the event of the payment with this number. */
+/** Sends an Express app a request with this method, a checkout's events, a decline's, or the event of the payment with this number. */
 async function send(port: number, request: string | number, path: string): Promise<string> {
   if (typeof request === 'number') return deliver(port, request);
+  if (request === 'declined') return deliverDecline(port);
   if (request === 'checkout') return deliverCheckout(port);
   return `status ${(await fetch(`http://127.0.0.1:${port}${path}`, { method: request })).status}`;
 }

@@ -22,6 +22,11 @@ export function deliver(port: number, nth = 1): Promise<string> {
   return post(port, { id: `evt_${nth}`, type: 'payment_intent.succeeded', data: { object: { ...PAYMENT, id: `pi_${nth}` } } });
 }
 
+/** Posts the event of a declined try at the first payment. */
+export function deliverDecline(port: number): Promise<string> {
+  return post(port, { id: 'evt_declined', type: 'payment_intent.payment_failed', data: { object: PAYMENT } });
+}
+
 /** Posts both events of the paid checkout, up to the first that fails. */
 export async function deliverCheckout(port: number): Promise<string> {
   const answer = await deliver(port);

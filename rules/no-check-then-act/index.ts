@@ -1,4 +1,6 @@
 import { cures } from '../shared/advice/cures.ts';
+import { moneyExamples } from '../shared/advice/money-examples.ts';
+import { retryNotes } from '../shared/advice/retry-notes.ts';
 import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { CheckThenAct, ClaimSite, Note } from '../../src/link/program-facts.ts';
 
@@ -99,6 +101,7 @@ const UPDATE_FIRST: Note = {
   inFix: true,
   text: 'If anything is paid for it, update first, and store the payment as pending in that transaction, so that a failed one is retried or given back.',
 };
+const PAY_ONCE = [UNFINISHED_PAYMENT, retryNotes.declined, moneyExamples.payment];
 const ONE_TRANSACTION: Note = {
   tag: 'one transaction',
   inFix: true,
@@ -111,11 +114,11 @@ function adviceFor({ kind, store, movement }: CheckThenAct): readonly [fix: stri
   if (store === 'kv') return [variants.kv];
   if (store === 'keys') return [variants.script];
   // No transaction spans two Supabase queries, and an update that matches no row is no error.
-  if (store === 'supabase' && kind === 'limit') return [variants.supabaseLimit, UPDATE_FIRST];
-  if (store === 'supabase') return isPayment ? [variants.supabasePayment, UNFINISHED_PAYMENT] : [variants.supabaseTransaction];
-  if (kind === 'limit') return [store === 'dynamodb' ? variants.dynamodbLimit : variants.limit, UPDATE_FIRST];
-  if (store === 'dynamodb') return isPayment ? [variants.dynamodbPayment, UNFINISHED_PAYMENT] : [variants.dynamodbTransaction];
+  if (store === 'supabase' && kind === 'limit') return [variants.supabaseLimit, UPDATE_FIRST, retryNotes.declined];
+  if (store === 'supabase') return isPayment ? [variants.supabasePayment, ...PAY_ONCE] : [variants.supabaseTransaction];
+  if (kind === 'limit') return [store === 'dynamodb' ? variants.dynamodbLimit : variants.limit, UPDATE_FIRST, retryNotes.declined];
+  if (store === 'dynamodb') return isPayment ? [variants.dynamodbPayment, ...PAY_ONCE] : [variants.dynamodbTransaction];
   // D1 has no interactive transaction, and a batch continues after an update that matches no row.
   if (store === 'd1' && !isPayment) return [variants.d1Transaction];
-  return [variants.status, isPayment ? UNFINISHED_PAYMENT : ONE_TRANSACTION];
+  return [variants.status, ...(isPayment ? PAY_ONCE : [ONE_TRANSACTION])];
 }

@@ -3,6 +3,7 @@ import type { Note, SectionEffect } from '../../src/link/program-facts.ts';
 import { codeLines, lineFor, withCode } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
 import { deduplicationFor, keyLine } from '../shared/advice/key-advice.ts';
+import { moneyExamples } from '../shared/advice/money-examples.ts';
 import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 const LIMIT: Note = {
@@ -46,7 +47,10 @@ export function adviceFor(write: SectionEffect): {
   // Nothing shows that an HTTP receiver reads the header.
   const line = keyLine(syntax) === codeLines.keyHeader ? undefined : keyLine(syntax);
   return money === true && category !== 'cache'
-    ? { fix: withCode(line, fence.variants.key), notes: [line ? retryNotes.honoured : retryNotes.receiver] }
+    ? {
+        fix: withCode(line, fence.variants.key),
+        notes: [line ? retryNotes.honoured : retryNotes.receiver, retryNotes.declined, moneyExamples.payment],
+      }
     : { fix: withCode(line, permanentClaim.variants[line ? 'unlessKeyed' : 'first']) };
 }
 

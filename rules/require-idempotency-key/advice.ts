@@ -3,6 +3,7 @@ import type { JobPayment, Note, RepeatedEffect, RoutePayment } from '../../src/l
 import { withCode } from '../shared/advice/code-lines.ts';
 import { cures } from '../shared/advice/cures.ts';
 import { keyLine } from '../shared/advice/key-advice.ts';
+import { moneyExamples } from '../shared/advice/money-examples.ts';
 import { retryNotes } from '../shared/advice/retry-notes.ts';
 
 export interface Advice {
@@ -10,22 +11,26 @@ export interface Advice {
   readonly notes: readonly Note[];
 }
 
+type Keyed = Pick<RepeatedEffect, 'syntax' | 'providerKey' | 'repeats'>;
+
 /** A header that the receiver ignores would only clear the finding, so code is printed for a known provider alone. */
-function withKeyPlace({ syntax, providerKey }: RepeatedEffect | JobPayment | RoutePayment, cure: string): Advice {
+function withKeyPlace({ syntax, providerKey }: Keyed | JobPayment | RoutePayment, cure: string, example: Note): Advice {
   return providerKey === undefined
-    ? { fix: cure, notes: [retryNotes.receiver] }
-    : { fix: withCode(keyLine(syntax), cure), notes: [providerKey] };
+    ? { fix: cure, notes: [retryNotes.receiver, example] }
+    : { fix: withCode(keyLine(syntax), cure), notes: [providerKey, example] };
 }
 
-export function keyAdvice(write: RepeatedEffect): Advice {
+export function keyAdvice(write: Keyed): Advice {
   const { sameKey, ifHonoured } = cures.idempotencyKey.variants;
-  return write.providerKey === undefined ? { fix: ifHonoured, notes: [] } : withKeyPlace(write, sameKey);
+  if (write.providerKey !== undefined) return withKeyPlace(write, sameKey, moneyExamples.payment);
+  return { fix: ifHonoured, notes: write.repeats?.kind === 'payment' ? [retryNotes.declined, moneyExamples.payment] : [] };
 }
 
 export function paymentAdvice(paid: JobPayment | RoutePayment): Advice {
   const { invoice, payment, routePayment, scheduledPayment } = cures.idempotencyKey.variants;
   const { kind } = paid.runner;
-  if (paid.syntax === 'invoice') return withKeyPlace(paid, invoice);
-  if (kind === 'route') return withKeyPlace(paid, routePayment);
-  return withKeyPlace(paid, kind === 'schedule' || kind === 'cron route' ? scheduledPayment : payment);
+  if (paid.syntax === 'invoice') return withKeyPlace(paid, invoice, moneyExamples.payment);
+  if (kind === 'route') return withKeyPlace(paid, routePayment, moneyExamples.route);
+  if (kind === 'schedule' || kind === 'cron route') return withKeyPlace(paid, scheduledPayment, moneyExamples.schedule);
+  return withKeyPlace(paid, payment, moneyExamples.payment);
 }

@@ -39,6 +39,7 @@ it.each(['postgres-separate-claim', 'mongodb-separate-claim'])('reports the mark
 it.each(['postgres-claim', 'postgres-function', 'mongodb-claim'])('does not report %s, which credits once', async (name) => {
   expect(outcomesOf(name)).toEqual({
     repeat: ['150'],
+    decline: ['150'],
     overlap: ['150'],
     'failed credit': ['150'],
     crash: ['150'],

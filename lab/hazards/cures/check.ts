@@ -56,6 +56,7 @@ async function runTrial(
     ...parts,
     reset: async () => {
       parts.provider.accepted.clear();
+      parts.provider.declinedKeys.clear();
       await Promise.all([parts.pool.query(RESET), parts.redis.flushdb()]);
       await prepare?.(context);
     },

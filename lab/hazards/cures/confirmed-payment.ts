@@ -39,6 +39,12 @@ export const confirmedPayment: CureScenario = {
         }
       },
     },
+    decline: once('150', async ({ a, b, provider }) => {
+      provider.refusals.push(402);
+      await a.attempt(VISIT);
+      await a.call(['declined']);
+      await b.call(VISIT);
+    }),
     'second operation': once('200', async ({ a, b }) => {
       await a.call(VISIT);
       await b.attempt(SUBSCRIBED);

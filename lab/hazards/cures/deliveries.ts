@@ -20,7 +20,8 @@ const REFUNDS_ONCE = {
   ...SENDS_ONCE,
   rule: 'no-check-then-act',
   prepare: ({ pool }: Context) =>
-    pool.query(`ALTER TABLE orders ADD IF NOT EXISTS total int DEFAULT 50, ADD IF NOT EXISTS customer text DEFAULT 'ada';
+    pool.query(`ALTER TABLE orders ADD IF NOT EXISTS total int DEFAULT 50, ADD IF NOT EXISTS customer text DEFAULT 'ada',
+      ADD IF NOT EXISTS declines int DEFAULT 0;
       INSERT INTO orders VALUES ('second', 'paid')`),
 };
 
@@ -40,6 +41,15 @@ function refuse({ a, provider }: Context, status: number): Promise<boolean> {
   return a.attempt(PAY);
 }
 
+/** The provider declines the payment once. B then tries again, by default with the same call. */
+function decline(retry: (context: Context) => Promise<unknown> = ({ b }) => b.attempt(PAY)): CureScenario['trials'] {
+  return { decline: once('50', (context) => refuse(context, 402).then(() => retry(context))) };
+}
+
+/** The caller chooses the id, and takes a new one after a decline. */
+const DECLINE_THEN_NEW_ID = decline(({ b }) => b.attempt(PAY_ANOTHER));
+const PAYS_ONCE = { ...SENDS_ONCE, trials: { ...SENDS_ONCE.trials, ...decline() } };
+
 export const deliveries: Readonly<Record<string, CureScenario>> = {
   outbox: {
     ...SENDS_ONCE,
@@ -55,14 +65,15 @@ export const deliveries: Readonly<Record<string, CureScenario>> = {
       ...secondOperation(PAY, PAY_ANOTHER, '2/2'),
     },
   },
-  'webhook-key': { ...SENDS_ONCE, flawed: ['transactionOnly', 'idFromAmount'] },
-  'key-from-job': { ...SENDS_ONCE, flawed: ['checkThenRecord', 'keyFromJobName'] },
+  'webhook-key': { ...PAYS_ONCE, flawed: ['transactionOnly', 'keptKey', 'idFromAmount'] },
+  'key-from-job': { ...PAYS_ONCE, flawed: ['checkThenRecord', 'keptKey', 'keyFromJobName'] },
   'key-from-operation': {
     ...SENDS_ONCE,
     flawed: ['keyFromPayload', 'keyFromOrder', 'randomKey', 'receiverIgnoresKey'],
     trials: {
       ...SENDS_ONCE.trials,
       'partial refunds': inOrder('50 + 20', PAY, ['second', 20]),
+      ...DECLINE_THEN_NEW_ID,
     },
   },
   'key-from-event': {
@@ -75,19 +86,23 @@ export const deliveries: Readonly<Record<string, CureScenario>> = {
     ...SENDS_ONCE,
     flawed: ['withoutKey', 'keyFromAmount'],
     advised: ['advised', 'retried-charge/advised.ts#charge'],
-    trials: { ...SENDS_ONCE.trials, 'lost reply': lostReply },
+    trials: { ...SENDS_ONCE.trials, 'lost reply': lostReply, ...DECLINE_THEN_NEW_ID },
   },
   'claim-before-acting': {
     ...REFUNDS_ONCE,
     flawed: ['checkThenAct', 'claimByCustomer'],
-    trials: { ...SENDS_ONCE.trials, crash: crash(PAY, ['50'], ({ b }) => b.call(PAY).then(() => b.call([], 'recover'))) },
+    trials: {
+      ...SENDS_ONCE.trials,
+      crash: crash(PAY, ['50'], ({ b }) => b.call(PAY).then(() => b.call([], 'recover'))),
+      ...decline(({ b }) => b.attempt(PAY).then(() => b.attempt([], 'recover'))),
+    },
   },
   // The advised file has no recovery job, so it runs under no crash.
   'refund-claim': {
     ...REFUNDS_ONCE,
     flawed: ['double-refund/flagged.ts#refund', 'cures/claim-before-acting.ts#claimByCustomer'],
     advised: ['double-refund/advised.ts#refund'],
-    trials: { overlap: SENDS_ONCE.trials.overlap, ...secondOperation(PAY, PAY_ANOTHER, '50 + 50') },
+    trials: { overlap: SENDS_ONCE.trials.overlap, ...secondOperation(PAY, PAY_ANOTHER, '50 + 50'), ...decline() },
   },
   'permanent-claim': {
     ...SENDS_ONCE,
@@ -98,6 +113,7 @@ export const deliveries: Readonly<Record<string, CureScenario>> = {
       crash: crash(PAY, ['50', 'nothing']),
       'lost reply': lostReply,
       refusal: once('50', (context) => refuse(context, 422).then(() => context.b.call(PAY))),
+      ...decline(),
     },
   },
   'retry-conditions': {
@@ -109,6 +125,7 @@ export const deliveries: Readonly<Record<string, CureScenario>> = {
       'status 429': once('50', (context) => refuse(context, 429)),
       'status 503': once('50', (context) => refuse(context, 503)),
       timeout: once('50', ({ a }) => a.attempt([...PAY, true])),
+      ...DECLINE_THEN_NEW_ID,
     },
   },
   'response-check': {

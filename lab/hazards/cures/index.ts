@@ -13,7 +13,7 @@ import { lostReply } from './lost-reply.ts';
 import { marks } from './marks.ts';
 import { paging } from './paging.ts';
 import { payments } from './payments.ts';
-import { routePayment, withdrawal } from './route-payment.ts';
+import { routePayment, scheduledBalance, withdrawal } from './route-payment.ts';
 import type { CureScenario } from './scenario.ts';
 import { storeForms } from './store-forms.ts';
 import { swallowedErrors } from './swallowed-errors.ts';
@@ -44,4 +44,5 @@ export const cureScenarios: Readonly<Record<string, CureScenario>> = {
   'confirmed-payment': confirmedPayment,
   'route-payment': routePayment,
   withdrawal,
+  'scheduled-balance': scheduledBalance,
 };

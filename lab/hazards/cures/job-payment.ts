@@ -8,7 +8,7 @@ import { noTransfers, type Transfers } from './transfers.ts';
 export const PAYOUT_GUARDS = ['key uuid NOT NULL UNIQUE DEFAULT gen_random_uuid()', 'UNIQUE (debt_id, period)'] as const;
 
 const TABLE = `CREATE TABLE IF NOT EXISTS payouts (id serial PRIMARY KEY, debt_id text, period int, amount int, currency text,
-  destination text, paid boolean DEFAULT false, ${PAYOUT_GUARDS.join(', ')})`;
+  destination text, paid boolean DEFAULT false, declines int DEFAULT 0, ${PAYOUT_GUARDS.join(', ')})`;
 
 // A run is told its date, so that the real midnight changes no outcome.
 const TODAY = ['2030-01-01'];
@@ -87,14 +87,14 @@ export const jobPayment: CureScenario = {
   },
 };
 
-/** A key alone, while the provider remembers it and does not fail. */
+/** A key alone, while the provider remembers it and fails only by declining. */
 export const keyForPeriod: CureScenario = {
   ...jobPayment,
-  flawed: ['debtAndRun', 'debtAlone'],
+  flawed: ['debtAndRun', 'debtAlone', 'keptKey'],
   advised: ['debtAndPeriod'],
   trials: Object.fromEntries(
     Object.entries(jobPayment.trials).filter(([fault]) =>
-      ['lost reply', 'crash', 'overlap', 'next period', SECOND_OPERATION].includes(fault),
+      ['lost reply', 'crash', 'overlap', 'decline', 'next period', SECOND_OPERATION].includes(fault),
     ),
   ),
 };

@@ -103,6 +103,14 @@ export const lostReply: CureScenario = {
   trials: {
     success: settled('paid', withdrawal([])),
     decline: declined(settled('refunded', withdrawal([]))),
+    'decline, then retry': declined(
+      once('paid', async (context) => {
+        await context.a.call(WITHDRAWAL);
+        context.provider.transfers.fault = 'none';
+        await context.b.attempt(WITHDRAWAL.with(0, 'w2'));
+        await settle(context);
+      }),
+    ),
     refused: settled('refunded', refused),
     'lost: timeout': settled('paid', withdrawal(['silence'], ['timeout'])),
     'lost: reset': settled('paid', withdrawal(['reset', 'reset'])),

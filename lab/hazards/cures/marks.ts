@@ -1,6 +1,6 @@
 /** Webhooks that mark their event as seen. The work is a credit of 50 to a wallet that holds 100, and then a change of its status. */
 import { BALANCE } from '../scenarios/wallets.ts';
-import { once, overlap, pauses, unlessBlocked } from './faults.ts';
+import { inTurn, once, overlap, pauses, unlessBlocked } from './faults.ts';
 import { SCHEMA } from './payments.ts';
 import type { Context, CureScenario, Trial } from './scenario.ts';
 import { secondOperation } from './second-operation.ts';
@@ -69,6 +69,7 @@ export const marks: CureScenario = {
       });
       if (!isAcknowledged) await context.b.call([]);
     }),
+    decline: inTurn(['declined'], [], 'ok'),
     ...secondOperation([1], [2], '200', ({ select }) => select(BALANCE.sql)),
   },
 };

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { EXAMPLES } from '../examples.ts';
 import { BALANCE } from '../scenarios/wallets.ts';
-import { crash, once, overlap } from './faults.ts';
+import { crash, inTurn, once, overlap } from './faults.ts';
 import type { Context, CureScenario, Trial } from './scenario.ts';
 import { secondOperation } from './second-operation.ts';
 
@@ -13,6 +13,9 @@ export const webhookOf = (file: string): string => `payments/${file}.ts#app`;
 
 /** The same customer pays the same amount again, which is another event. */
 const SECOND_PAYMENT = secondOperation([1], [2], '200');
+
+/** The card is declined, and the customer's second try at the same payment succeeds. */
+const decline = inTurn(['declined'], [], '150');
 
 const repeat: Trial = {
   correct: ['150'],
@@ -45,6 +48,7 @@ const onPostgres: CureScenario = {
       ({ select }) => select('ALTER TABLE wallets DROP CONSTRAINT frozen'),
     ),
     crash: crash([], ['150']),
+    decline,
     ...SECOND_PAYMENT,
   },
 };
@@ -71,6 +75,7 @@ const onMongodb: CureScenario = {
       await mongodb.db('admin').command({ killAllSessions: [] });
       await b.call([]);
     }),
+    decline,
     ...SECOND_PAYMENT,
   },
 };
@@ -83,6 +88,6 @@ export const payments: Readonly<Record<string, CureScenario>> = {
     flawed: ['mongodb-catch-inside', 'mongodb-claim-by-customer'].map(webhookOf),
     advised: [webhookOf('mongodb-claim')],
     // The repeat comes last, because the flawed variant goes on retrying it.
-    trials: { ...SECOND_PAYMENT, repeat },
+    trials: { decline, ...SECOND_PAYMENT, repeat },
   },
 };

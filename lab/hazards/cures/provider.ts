@@ -18,8 +18,9 @@ export interface Provider {
   readonly port: number;
   /** The values that it acted on, in order, by key. */
   readonly accepted: Map<unknown, string>;
-  /** The statuses with which it refuses the next requests. */
+  /** The statuses with which it refuses the next requests. 402 is a decline, which it replays for that key. */
   readonly refusals: number[];
+  readonly declinedKeys: Set<unknown>;
   readonly transfers: Transfers;
   /** What has happened so far. `/subscriptions` answers with the last status of each subscription, or of `?id`. */
   readonly history: StateEvent[];
@@ -29,6 +30,7 @@ export interface Provider {
 export async function startProvider(): Promise<Provider> {
   const accepted = new Map<unknown, string>();
   const refusals: number[] = [];
+  const declinedKeys = new Set<unknown>();
   const transfers = noTransfers();
   const history: StateEvent[] = [];
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
@@ -42,7 +44,7 @@ export async function startProvider(): Promise<Provider> {
       }
       const session = [PAID_SESSION, SUBSCRIBED_SESSION].find(({ id }) => request.url === `/v1/checkout/sessions/${id}`);
       if (session !== undefined) {
-        response.end(JSON.stringify(session));
+        response.end(JSON.stringify(refusals.shift() === 402 ? { ...session, payment_status: 'unpaid' } : session));
         return;
       }
       if (request.url?.startsWith('/subscriptions') === true) {
@@ -62,14 +64,16 @@ export async function startProvider(): Promise<Provider> {
         return;
       }
       const key = (request.url === '/ignores-keys' ? undefined : request.headers['idempotency-key']) ?? Symbol();
-      if (refusal === undefined && request.method === 'POST' && !accepted.has(key)) {
+      if (refusal === 402) declinedKeys.add(key);
+      const status = declinedKeys.has(key) ? 402 : refusal;
+      if (status === undefined && request.method === 'POST' && !accepted.has(key)) {
         const { value, amount } = JSON.parse(body) as { value?: unknown; amount?: unknown };
         accepted.set(key, String(value ?? amount));
       }
-      response.statusCode = refusal ?? 200;
-      response.end(JSON.stringify(refusal === undefined ? 'data' : 'error body'));
+      response.statusCode = status ?? 200;
+      response.end(JSON.stringify(status === undefined ? 'data' : 'error body'));
     });
   });
   const close = (): void => server.close().closeAllConnections();
-  return { port: await portOf(server), accepted, refusals, transfers, history, close };
+  return { port: await portOf(server), accepted, refusals, declinedKeys, transfers, history, close };
 }

@@ -1,8 +1,9 @@
-/** Routes that pay through Stripe's SDK: the sellers of an order, and the balance of a wallet. */
+/** Routes that pay through Stripe's SDK: the sellers of an order, and the balance of a wallet. A job pays that balance too. */
 import { until } from '../../harness/until.ts';
 import { beforeCommit, crash, inTurn, once, overlap } from './faults.ts';
 import type { Arguments } from './replica.ts';
 import type { Context, CureScenario, Trial } from './scenario.ts';
+import { secondOperation } from './second-operation.ts';
 import { noTransfers, type Transfers } from './transfers.ts';
 
 const RELEASE: Arguments = ['POST', '/orders/first/release'];
@@ -101,7 +102,7 @@ export const routePayment: CureScenario = {
 /** A wallet that holds 100 is cashed out. */
 export const withdrawal: CureScenario = {
   rule: 'require-idempotency-key',
-  flawed: ['payThenClear', 'keyFromWallet', 'rowWithoutLock'],
+  flawed: ['payThenClear', 'keyFromWallet', 'rowWithoutLock', 'newRowOnly'],
   advised: ['rowForEachWithdrawal'],
   prepare({ pool, provider }) {
     Object.assign(provider.transfers, noTransfers());
@@ -139,3 +140,25 @@ export const withdrawal: CureScenario = {
     }),
   },
 };
+
+/** A job pays out every wallet. */
+export const scheduledBalance: CureScenario = {
+  ...withdrawal,
+  flawed: ['payThenClear', 'keyFromWallet', 'newRowsOnly'],
+  advised: ['everyOpenRow'],
+  trials: {
+    overlap: overlap([], [], '100'),
+    crash: crash([], ['100']),
+    decline: once('100', (context) => clickUnder(context, [], 'decline').then(() => context.a.attempt([]))),
+    'decline, then more': once('180', async (context) => {
+      await clickUnder(context, [], 'decline');
+      await earnMore(context);
+      await context.a.attempt([]);
+    }),
+    ...secondOperation([], (context) => earnMore(context).then(() => context.b.attempt([])), '180'),
+  },
+};
+
+function earnMore({ select }: Context): Promise<unknown> {
+  return select('UPDATE wallets SET balance = balance + 80');
+}

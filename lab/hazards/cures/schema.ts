@@ -2,6 +2,7 @@
 const TABLES = {
   wallets: 'id text PRIMARY KEY, balance int NOT NULL, version int, status text, fence int DEFAULT 0',
   operations: 'id text PRIMARY KEY, amount int',
+  payment_keys: 'id text PRIMARY KEY, key uuid DEFAULT gen_random_uuid()',
   outbox: 'id text PRIMARY KEY, amount int',
   orders: 'id text PRIMARY KEY, status text, refund int',
   documents: 'id text PRIMARY KEY, version bigint',

@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario.ts';
 export const doubleRefund: Scenario = {
   rule: 'no-check-then-act',
   schema: `
-    CREATE TABLE orders (id text PRIMARY KEY, status text NOT NULL, total int NOT NULL);
+    CREATE TABLE orders (id text PRIMARY KEY, status text NOT NULL, total int NOT NULL, declines int NOT NULL DEFAULT 0);
     CREATE TABLE refunds (key text UNIQUE, amount int NOT NULL);
     INSERT INTO orders VALUES ('order-1', 'paid', 50);`,
   observed: { label: 'Refunded', sql: 'SELECT coalesce(sum(amount), 0) FROM refunds' },

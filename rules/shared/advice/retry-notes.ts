@@ -13,6 +13,7 @@ export const retryNotes = {
     inFix: true,
     text: 'The receiver must support and still remember it. Otherwise look up the outcome before resending, once the attempt must have ended.',
   },
+  declined: { tag: 'decline', inFix: true, text: "Replace a payment's key only after a definite decline, which a timeout or 5xx is not." },
   remembered: { tag: 'key lifetime', inFix: true, text: 'A repeat must arrive before the receiver forgets the key.' },
   safeMethods: {
     tag: 'safe methods',
@@ -22,7 +23,7 @@ export const retryNotes = {
   smtp: { tag: 'smtp', text: 'SMTP takes no idempotency key, and other connection errors may come after the mail was sent.' },
   rollback: {
     tag: 'event key',
-    text: 'If this also writes to another service, give each such call its own idempotency key, the same in every repeat: a rollback cannot undo it.',
+    text: 'If this also writes to another service, give each such call its own idempotency key, since a rollback cannot undo it. Keep that key in every repeat, unless the call was definitely declined.',
   },
   samePayment: {
     tag: 'same payment',

@@ -66,7 +66,7 @@ it("a success route is not told to store the payment's id, which a subscription'
 });
 
 it.each([retried, cashOut, sweep])('only a receiver that is known to read the header is told to get one: %#', async (program) => {
-  expect(await fixOf(program(BANK))).toMatch(/^[^`]*the receiver documents[^`]*$/);
+  expect(await fixOf(program(BANK))).toMatch(/^[^`]*the receiver documents[^`]*`fallacies explain [^`]+`\.$/);
   expect(await fixOf(program(BANK.replace('bank.acme.dev', 'api.stripe.com/v1')))).toMatch(/^Add `'Idempotency-Key'/);
 });
 

@@ -26,9 +26,9 @@ export const deliveryCures = {
       payment:
         'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If the job has a schedule, each stored due date is a payment of its own. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first, or hand the payment to a person. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       scheduledPayment:
-        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If it recurs, name its stored period, not the current date. If it comes from a balance, insert the row only if a conditional debit in the same transaction succeeds. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first, or hand the payment to a person. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If it recurs, name its stored period, not the current date. If it comes from a balance, insert the row only if a conditional debit in the same transaction succeeds. Then pay every row that is still open, even if the balance is now 0. Resend a row while the provider still remembers the key; otherwise ask it what happened first, or hand the payment to a person. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       routePayment:
-        'Two requests for one payment must find the same row, and send its stored random key. A wallet, or an order with several recipients, is no such row. If you pay from a balance, insert the row only if a conditional debit in the same transaction succeeds. Before resending, ask the provider whether it paid. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Two requests for one payment must find the same row, and send its stored random key. A wallet, or an order with several recipients, is no such row. If you pay from a balance, insert the row only if a conditional debit in the same transaction succeeds. Then pay every row that is still open, even if the balance is now 0, and have a job do so too. Before resending, ask the provider whether it paid. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
       withoutTime:
         'Replace the time with an id of this one operation that a repeat brings again: one that the caller creates once and resends, or that of the event or saved request. Use a new id for each further refund or purchase, and after a definite decline, which a timeout or a 5xx is not. Do not just delete the time, or make a random id here. The receiver must remember the key for as long as repeats can arrive.',
       smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',
@@ -42,10 +42,10 @@ export const deliveryCures = {
     proof: { scenarios: ['keyed-retry', 'key-from-operation', 'key-from-job', 'key-from-event'] },
     variantProofs: {
       fix: { lab: 'hazards', ids: ['key-for-period'] },
-      sameKey: { lab: 'hazards', ids: ['keyed-retry', 'key-from-operation'] },
+      sameKey: { lab: 'hazards', ids: ['keyed-retry', 'key-from-operation', 'webhook-key'] },
       payment: { lab: 'hazards', ids: ['job-payment'] },
       routePayment: { lab: 'hazards', ids: ['route-payment', 'withdrawal'] },
-      scheduledPayment: { lab: 'hazards', ids: ['job-payment'] },
+      scheduledPayment: { lab: 'hazards', ids: ['job-payment', 'scheduled-balance'] },
       withoutTime: { lab: 'hazards', ids: ['key-from-operation'] },
     },
   },
@@ -62,7 +62,7 @@ export const deliveryCures = {
     variantProofs: { postgres: { lab: 'hazards', ids: ['deduplication', 'retried-transaction', 'confirmed-payment'] } },
   },
   claim: {
-    fix: 'Repeat the check in the filter of the update, and stop if no row changed. If anything is paid for it, update first, and store the payment as pending in that transaction, so that a failed one is retried or given back.',
+    fix: 'Repeat the check in the filter of the update, and stop if no row changed. If anything is paid for it, update first, and store the payment as pending in that transaction, so that a failed one is retried or given back. Replace its key only after a definite decline, which a timeout or 5xx is not.',
     variants: {
       job: 'Filter the update by the waiting status, and skip the row if nothing changed.',
       method: 'Write first with `{advised}`, not `{used}`, filtered by id and the tested condition, and stop if nothing matched.',
@@ -159,10 +159,12 @@ export const deliveryCures = {
     proof: { whyNotRun: 'The hazard scenarios have no broker. `lab acks` runs a throw and the advised handler.' },
   },
   awaitSend: {
-    fix: 'Handle its failure with `.catch()` on the promise of the library, which a wrapper or stub may not return. If the caller must know, await it with a timeout, outside any transaction.',
+    fix: 'Handle its failure with `.catch()`. If a stub may return no promise, wrap the call in `Promise.resolve()` first. If the caller must know, await it with a timeout, outside any transaction.',
     variants: {
       inForEach: 'Await every call, with `for...of` or `Promise.allSettled`, and handle each failure so that the rest are still sent.',
-      cannotWait: 'Handle its failure with `.catch()`, since nothing can wait here.',
+      cannotWait:
+        'Handle its failure with `.catch()`, since nothing can wait here. If a stub may return no promise, wrap the call in `Promise.resolve()` first.',
+      passOn: "First pass the failure of the call at {place} to its promise's `reject`, or no caller can catch it.",
       beforeReturn: 'Await it before answering. If it must run later, or the answer cannot wait, put it in a queue.',
       keepAlive: 'Before answering, pass its promise to {keepAlive}.',
       flush: "Flush the logs once for each request, through the platform's `waitUntil()` or before answering, with a timeout.",

@@ -45,7 +45,7 @@ describe("a wording in a store's syntax", () => {
   const OTHER_CODE = new Set([
     ...'cause Error TypeError forEach for...of .catch() try finally error done Pool pLimit(10) pMap concurrency step.run()'.split(' '),
     ...'randomUUID() performance.now() process.stderr NODE_EXTRA_CA_CERTS SIGTERM app.enableShutdownHooks() app.listen()'.split(' '),
-    ...'Promise.allSettled waitUntil() headers response.status'.split(' '),
+    ...'Promise.allSettled Promise.resolve() reject waitUntil() headers response.status'.split(' '),
     "error.responseCode < 500 || error.syscall === 'connect'",
   ]);
   const codeIn = (text: string) => (text.match(/`[^`]+`/g) ?? []).map((code) => code.slice(1, -1));
