@@ -10,7 +10,7 @@ const DOUBTS = {
   streaming: 'cannot tell whether the streamed response outlasts this call',
 };
 
-const { inForEach, cannotWait, beforeReturn } = cures.awaitSend.variants;
+const { inForEach, cannotWait, beforeReturn, passOn } = cures.awaitSend.variants;
 const AWAIT_PUBLISH = { forEach: inForEach, timer: cannotWait, synchronous: cannotWait };
 const IN_TIMER: Note = {
   tag: 'in timer',
@@ -84,9 +84,10 @@ function judgeWork(work: UnfinishedWork): SiteVerdict<MessageId> {
   );
 }
 
-function judge({ location, callee, broker, result, path, unobserved, noWait }: PublishSite): SiteVerdict<MessageId> {
+function judge({ location, callee, broker, result, path, unobserved, noWait, stuckAt }: PublishSite): SiteVerdict<MessageId> {
   if (result === 'dropped') {
-    const advice = noWait === undefined ? cures.awaitSend.fix : AWAIT_PUBLISH[noWait];
+    const cure = noWait === undefined ? cures.awaitSend.fix : AWAIT_PUBLISH[noWait];
+    const advice = stuckAt ? `${fill(passOn, { place: `${stuckAt.path}:${String(stuckAt.start.line)}` })} ${cure}` : cure;
     return breaks(
       location,
       'floating',

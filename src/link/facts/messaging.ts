@@ -32,6 +32,8 @@ export interface PublishSite extends BrokerSite {
   /** The promise is stored or returned, but no code was found that uses it afterwards. */
   readonly unobserved?: true;
   readonly noWait?: NoWait | undefined;
+  /** The call in a wrapper whose failure the wrapper's promise does not pass on. */
+  readonly stuckAt?: Location | undefined;
 }
 
 /** Why an `await` at the call would not help: `forEach` and timers drop their callback's promise, and a constructor cannot be async. */

@@ -1,6 +1,16 @@
 /** What becomes of the promise of a call. */
 import { DETACHES_CALLBACK, PROMISE_CHAIN_METHOD } from '../../link/heuristics/index.ts';
-import { argumentId, functionLiteral, isDropped, isReturned, methodCalls, usesOf } from '../../link/ir/index.ts';
+import {
+  argumentId,
+  functionLiteral,
+  isAwaited,
+  isDropped,
+  isPromiseClass,
+  isReturned,
+  methodCalls,
+  usesOf,
+  usesOfValue,
+} from '../../link/ir/index.ts';
 import type { CallEvent, FunctionFacts } from '../../link/ir/index.ts';
 import type { NoWait } from '../../link/program-facts.ts';
 import { calleeOf, type CallRef, type Program } from '../../link/values/index.ts';
@@ -33,6 +43,17 @@ export function isDiscarded(ref: CallRef): boolean {
   return last.used !== 'kept' && host !== undefined && unit.callName(host) === 'forEach' && isDropped(host);
 }
 
+/** `new Promise((resolve) => { send().then(resolve); })`: no caller can catch a failure of `send`. */
+export function isNeverRejected(ref: CallRef): boolean {
+  const { unit, call } = ref;
+  const host = unit.passedTo(call.function)?.call;
+  if (host?.construct !== true || !isPromiseClass(unit.callee(host))) return false;
+  const last = promiseChain(ref).at(-1) ?? call;
+  // An executor's own result is dropped too. A bare call may report to a callback instead.
+  const staysInside = isAwaited(last) || (last !== call && (isDropped(last) || isReturned(last)));
+  return staysInside && usesOfValue(unit, unit.function(call.function)?.parameters[1]?.value).length === 0;
+}
+
 const NEVER_ASYNC: ReadonlySet<FunctionFacts['kind'] | undefined> = new Set(['constructor', 'getter', 'setter', 'static-block', 'field']);
 
 /** Why an `await` at the call would not make its caller wait, if the code shows a reason. */
@@ -48,9 +69,9 @@ export function whyNoWait({ unit, call }: CallRef): NoWait | undefined {
 export function isUnobserved(program: Program, ref: CallRef): boolean {
   const { unit } = ref;
   const last = promiseChain(ref).at(-1) ?? ref.call;
-  const { handlers, isAwaited, isComplete } = followFailure(program, [ref]);
+  const { handlers, isAwaited: isWaitedFor, isComplete } = followFailure(program, [ref]);
   if (handlers.length > 0) return handlers.some((handler) => handler.isPerItem === true && isSettledUnread(program, handler));
-  if (isComplete && !isAwaited && !isInBackground(unit, last)) return true;
+  if (isComplete && !isWaitedFor && !isInBackground(unit, last)) return true;
   if (last.used === 'kept') return !usesOf(program, unit).has(last.result);
   const host = isReturned(last) ? unit.passedTo(last.function)?.call : undefined;
   if (host === undefined || !isDropped(host)) return false;

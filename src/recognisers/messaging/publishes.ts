@@ -11,7 +11,7 @@ import { isWaitedFor, settlesAwaitedPromise } from '../../models/calls/index.ts'
 import { libraryCall, publishesTo, topicsAt } from '../../models/libraries/index.ts';
 import { describeCallPath, firstFeasible, outgoingOfCall, stepsOf, type Outgoing } from '../../models/summaries/index.ts';
 import { followFailure } from '../errors/index.ts';
-import { ignoresError, isDiscarded, isUnobserved, whyNoWait } from './promise-use.ts';
+import { ignoresError, isDiscarded, isNeverRejected, isUnobserved, whyNoWait } from './promise-use.ts';
 
 export interface Publish {
   /** The call in the file at hand. */
@@ -72,6 +72,7 @@ function siteOf(program: Program, publish: Publish): PublishSite {
   const topics = topicsOf(program, outgoing, broker);
   const inner = topicsOf(program, { ...outgoing, hops: outgoing.hops.slice(1) }, broker);
   const { result, unobserved } = outcomeOf(program, publish);
+  const stuck = [...outgoing.hops, outgoing.ref].findLast(isNeverRejected);
   return {
     location: locate(unit, call.span),
     callee: calleeText(unit, call),
@@ -82,7 +83,7 @@ function siteOf(program: Program, publish: Publish): PublishSite {
     origin: outgoing.hops.length === 0 || (topics.length > 0 && JSON.stringify(topics) !== JSON.stringify(inner)),
     result,
     ...(unobserved && { unobserved: true }),
-    ...(result === 'dropped' && { noWait: whyNoWait(publish.ref) }),
+    ...(result === 'dropped' && { noWait: whyNoWait(publish.ref), stuckAt: stuck && locate(stuck.unit, stuck.call.span) }),
   };
 }
 
@@ -113,7 +114,8 @@ function resultOf(program: Program, { ref, outgoing, broker: { publish } }: Publ
     if (sending === undefined && publish?.synchronous?.includes(outgoing.callee.name) === true) return 'unconfirmed';
   }
   if (!isDiscarded(outgoing.hops.length === 0 ? (sending ?? ref) : ref)) return 'used';
-  return path.some((step) => isHandled(program, step)) ? 'caught' : 'dropped';
+  const reached = path.slice(Math.max(0, path.findLastIndex(isNeverRejected)));
+  return reached.some((step) => isHandled(program, step)) ? 'caught' : 'dropped';
 }
 
 export function hasCallback(program: Program, ref: CallRef): boolean {
