@@ -60,9 +60,16 @@ function mistakeIn(entry: unknown): string | undefined {
 function areTraits(value: unknown): boolean {
   return (
     isRecord(value) &&
-    [value.scope, value.code, value.target, value.reaches ?? '', value.route ?? '', value.loose ?? '', value.endpoint ?? ''].every(
-      (part) => typeof part === 'string',
-    )
+    [
+      value.scope,
+      value.code,
+      value.target,
+      value.reaches ?? '',
+      value.route ?? '',
+      value.loose ?? '',
+      value.endpoint ?? '',
+      value.shape ?? '',
+    ].every((part) => typeof part === 'string')
   );
 }
 

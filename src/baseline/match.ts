@@ -69,11 +69,12 @@ export function newWriteNote(finding: Finding, matches: Matches, source: 'the ba
 export function toEntry(finding: Finding): BaselineEntry {
   const { traits, ...identity } = identityOf(finding);
   if (traits === undefined) return identity;
-  const { scope, code, target, route, loose, endpoint, reaches, generic, writes, money } = traits;
+  const { scope, code, target, route, loose, endpoint, shape, reaches, generic, writes, money } = traits;
   const optional = {
     ...(route && { route }),
     ...(loose && { loose }),
     ...(endpoint && { endpoint }),
+    ...(shape && { shape }),
     ...(reaches && { reaches }),
     ...(generic && { generic }),
   };

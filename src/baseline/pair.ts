@@ -92,6 +92,11 @@ export function findingRounds(exists: Exists): readonly Round<Identity>[] {
   return [...exact.map(withSameWrites), ...exact, ...looser.flatMap((round) => [withSameWrites(round), round])];
 }
 
+/** What a finding keeps when its code moves unchanged out of a file that remains. An entry cannot tell an edit from other code. */
+export function moveKey({ rule, traits }: Pick<Identity, 'rule' | 'traits'>): string | undefined {
+  return traits && unchanged(traits)?.concat(rule).join('\n');
+}
+
 /** Two retries or locks may differ only in their later writes. If they exchanged entries, one would seem to have gained a write. */
 function withSameWrites(round: Round<Identity>): Round<Identity> {
   return { ...round, keyOf: (item) => item.traits?.writes && round.keyOf(item)?.concat(`\n${item.traits.writes.length}`) };
@@ -104,10 +109,10 @@ function sharesWrites(earlier: Identity, current: Identity): boolean {
   return isWithin(before, now) || isWithin(now, before);
 }
 
-/** The call that was reported is now made by the helper that is reported. */
+/** The call that was reported is now the only remote call of the helper that is reported. */
 function movedIntoHelper({ traits: before }: Identity, { traits: now }: Identity): boolean {
   if (before === undefined || before.generic === true) return false;
-  return now?.through?.some((inner) => inner === before.target || inner === before.endpoint) === true;
+  return now?.through?.some((inner) => inner === before.target || inner === before.shape) === true;
 }
 
 function atEndpoint(item: Identity): Identity {

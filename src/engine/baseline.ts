@@ -39,7 +39,8 @@ export function withoutBaselined(
   if (baseline === undefined) return new Map(shown.map((judgement) => [judgement, undefined]));
   const exists = existsIn(around.root);
   const findings = findingsOf(shown, around.fileAt);
-  const match = (all: readonly Finding[]): Matches => withMoves(baseline, matchBaseline(baseline, all, exists), all, around.fileAt, exists);
+  const match = (all: readonly Finding[]): Matches =>
+    withMoves(baseline, matchBaseline(baseline, all, exists), all, (path) => (exists(path) ? around.fileAt(path) : undefined));
   let matches = match(findings);
   const moved = new Set([...matches].filter(([{ location }, { path }]) => location.path !== path).map(([{ rule }]) => rule));
   if (moved.size > 0) {

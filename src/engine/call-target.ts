@@ -29,8 +29,8 @@ const SETTING_NAME = /^[A-Z][A-Z\d_]+$/;
 const API_VERSION = /(?<!\/)\/v\d+(?=[/,|)])/g;
 /** The first segment of a relative path: `v1/pay`. */
 const LEADING_VERSION = /(?<=[(,|=])v\d+(?=\/)/g;
-/** `<order>.id` in `/orders/<order>.id`. After `//` it would be a host. */
-const PATH_VARIABLE = /(?<=[^/]\/)<[\w$]*>(?:\.[\w$]+)*/g;
+/** `<order>.id` in `/orders/<order>.id`. Right after the host or the version, it would choose the resource. */
+const PATH_VARIABLE = /(?<=[^/]\/[\w-]{2,40}\/)<[\w$]*>(?:\.[\w$]+)*/g;
 /** Values can be cyclic, and can share operands. */
 const MAX_STEPS = 200;
 const MAX_TEXT = 1000;
@@ -48,9 +48,14 @@ export function looseTarget(file: SourceFile, call: CallEvent): string {
   return new LooseDescriber(file).call(call).replace(API_VERSION, '/v');
 }
 
-/** The loose target, also the same for `v1/pay` and `v2/pay`, and for `/pets/${id}` and `/pets/${pet.id}`. Stored hashes keep the two apart. */
+/** The loose target, also the same for `v1/pay` and `v2/pay`. Stored hashes keep the two apart. */
 export function endpointOf(file: SourceFile, call: CallEvent): string {
-  return looseTarget(file, call).replace(LEADING_VERSION, 'v').replace(PATH_VARIABLE, '<>');
+  return looseTarget(file, call).replace(LEADING_VERSION, 'v');
+}
+
+/** The same for `/pets/${pet.id}` and for the `/pets/${id}` that it becomes in a helper. */
+export function shapeOf(file: SourceFile, call: CallEvent): string {
+  return looseTarget(file, call).replace(PATH_VARIABLE, '<>');
 }
 
 /** `visit.create()` or `query(INSERT_visits)`: a target without its client and variables, which change when a write moves to a helper. */
@@ -198,7 +203,7 @@ function withoutPayload(text: string): string {
 }
 
 /** The specifier of a project's file changes when files move, so only the name of the file is kept. */
-function moduleName(specifier: string): string {
+export function moduleName(specifier: string): string {
   return /^(?:[.~#]|@\/)/.test(specifier) ? stemOf(`${specifier.replace(/\.[cm]?[jt]sx?$/, '')}.js`) : specifier.replace(/^node:/, '');
 }
 

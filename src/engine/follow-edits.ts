@@ -141,7 +141,7 @@ function haveOtherUrls(...sites: readonly Site[]): boolean {
 }
 
 /** It reads the same in every file, unlike a constant that may be local or imported. */
-export function isFixedAddress(address: string): boolean {
+function isFixedAddress(address: string): boolean {
   return address.includes('://') || address.startsWith('process.env.');
 }
 

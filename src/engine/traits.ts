@@ -8,12 +8,12 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, endpointOf, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, endpointOf, shapeOf, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
 export type FileAt = (path: string) => SourceFile | undefined;
-export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity' | 'cause' | 'messageId'> & Pick<Finding, 'stakes'>;
+export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity' | 'onlyCall' | 'messageId'> & Pick<Finding, 'stakes'>;
 
 interface CallSite {
   readonly scope: string;
@@ -27,7 +27,6 @@ type Cleared<T> = (rule: string, call: CallEvent) => readonly T[];
 
 const HASH_LENGTH = 12;
 const MAX_OPENING = 200;
-const SOURCE_PATH = /\.[cm]?[jt]sx?$/;
 
 /** Gives the traits of the findings of one file. `open` are those that no comment suppresses. */
 export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: FileAt): (finding: Reported) => Traits {
@@ -58,7 +57,6 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
     const target = hash([...head, ...targets.map(({ text }) => text)]);
     const loose = hash([...head, ...calls.map((one) => looseTarget(file, one))]);
     const endpoint = hash([...head, ...calls.map((one) => endpointOf(file, one))]);
-    const through = call && finding.cause ? targetsInHelper(file, finding, fileAt) : [];
     const innermost = calls.at(-1);
     const reaches = call && awaitedBy(file, call, finding, fileAt);
     const clearedIn = innermost ? scopesWithTarget(finding.rule, innermost).filter((other) => other !== scope) : [];
@@ -77,7 +75,7 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
       route: routeAt(file, start.offset),
       ...(loose !== target && { loose }),
       ...(endpoint !== loose && { endpoint }),
-      ...(through.length > 0 && { through }),
+      ...(call && helperTraits(file, call, finding, fileAt)),
       ...(reaches !== undefined && { reaches }),
       ...(targets.at(-1)?.generic !== false && { generic: true }),
       ...(clearedIn.length > 0 && { clearedIn }),
@@ -125,7 +123,7 @@ function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fil
   const name = significantTokens(file.text.slice(...call.calleeSpan)).at(-1) ?? '';
   const inCallee = related
     .flatMap(({ location }) => {
-      const other = SOURCE_PATH.test(location.path) ? fileAt(location.path) : undefined;
+      const other = /\.[cm]?[jt]sx?$/.test(location.path) ? fileAt(location.path) : undefined;
       const inner = other && callAt(other, location);
       return other && inner && inner !== call && scopeAt(other, inner.span[0]) === hash([name]) ? [callTarget(other, inner)] : [];
     })
@@ -135,21 +133,19 @@ function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fil
   return hash([inCallee.text, ...receiver, ...significantTokens(file.text.slice(call.calleeSpan[1], call.span[1]))]);
 }
 
-/** Each is a target or endpoint that a finding had while that call stood in place of the helper's. */
-function targetsInHelper(file: SourceFile, { location: own, related }: Reported, fileAt: FileAt): readonly string[] {
-  const scope = scopeAt(file, own.start.offset);
-  const targets = related.flatMap(({ location }) => {
-    const other = location.path === own.path ? file : SOURCE_PATH.test(location.path) && fileAt(location.path);
-    if (!other || (other === file && scopeAt(file, location.start.offset) === scope)) return [];
-    const inner = callAt(other, location);
-    return inner ? [targetOf(other, inner), hash([endpointOf(other, inner)])] : [];
-  });
-  return [...new Set(targets)];
-}
-
-/** The target of a finding that is about this call alone. */
-export function targetOf(file: SourceFile, call: CallEvent): string {
-  return hash([callTarget(file, call).text]);
+/** What pairs a remote call with the call of a helper into which it has moved, if that helper makes no other. */
+function helperTraits(
+  file: SourceFile,
+  call: CallEvent,
+  { location, onlyCall }: Reported,
+  fileAt: FileAt,
+): Pick<Traits, 'shape' | 'through'> {
+  const other = onlyCall && (onlyCall.path === location.path ? file : fileAt(onlyCall.path));
+  const remote = other && callAt(other, onlyCall);
+  if (other === undefined || remote === undefined) return {};
+  const [target, shape] = [hash([callTarget(other, remote).text]), hash([shapeOf(other, remote)])];
+  if (remote !== call) return { through: [...new Set([target, shape])] };
+  return shape === target ? {} : { shape };
 }
 
 /** Makes indexes of the unreported calls of a file. Calls with equal keys are alike, and equal descriptions count once. */

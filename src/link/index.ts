@@ -1,4 +1,5 @@
 export { calledFiles, callsAnother } from './values/calls-another.ts';
+export { DOTENV_FILE } from './heuristics/index.ts';
 export { createBinder, parseDotenv, versionSatisfies } from './bind/index.ts';
 export type { ModuleBinder } from './bind/index.ts';
 export { createCatalogIndex } from './values/catalog-index.ts';

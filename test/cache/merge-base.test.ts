@@ -92,6 +92,27 @@ describe('the merge base of --new-since', () => {
   });
 });
 
+it.each([
+  ['its first', ''],
+  ['one more', "import { api as slow } from './client.js';\nexport const other = async () => await slow.get('/other');\n"],
+])('an unchanged file is reported if a re-export gives it %s call on a client without a timeout', async (_name, rest) => {
+  const root = commitAll(
+    scratch({
+      ...FILES,
+      'src/safe.js': CLIENT.replace(' })', ', timeout: 900 })'),
+      'src/chosen.js': "export { api } from './safe.js';\n",
+      'src/use.js': calling("get('/used')").replace('client.js', 'chosen.js') + rest,
+    }),
+  );
+  const cache = ['--cache-location', scratch()];
+  await run(root, 'check', ...cache);
+  write(root, 'src/chosen.js', "export { api } from './client.js';\n");
+  for (const flags of [cache, ['--no-cache']]) {
+    const { output } = await run(root, 'check', '--new-since', 'HEAD', '--fail-on', 'low', '--format', 'compact', ...flags);
+    expect([output.code, output.stdout.match(/^\S+:\d+(?=:\d+: .*uses a client)/gm)], flags.join()).toEqual([1, ['src/use.js:2']]);
+  }
+});
+
 it('baseline takes the cache flags', async () => {
   const [root, cache] = [commitAll(scratch(FILES)), scratch()];
   expect((await run(root, 'baseline', '--cache-location', cache, '--no-cache')).output.code).toBe(0);

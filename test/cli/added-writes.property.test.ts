@@ -100,7 +100,9 @@ describe('an added write', () => {
     write(root, FILE, retried(VISIT, TICKET));
     expect([await shown(root), lint(root, 'project', FILE)]).toEqual([[], []]);
     const notes = async () => (await checkJson(root, ...RULES)).notes;
-    expect(await notes()).toEqual([expect.stringMatching(/1 entry is too old to notice a write.*`fallacies baseline --prune`/)]);
+    expect(await notes()).toEqual([
+      expect.stringMatching(/1 entry is too old to notice a write.*`npx --no-install fallacies baseline --prune`/),
+    ]);
     await fallacies(root, 'baseline', '--prune', ...RULES);
     expect(await notes()).toEqual([]);
     expect(await shown(root)).toEqual([]);

@@ -117,7 +117,9 @@ describe('--prune', () => {
     const root = await baselined({ 'a.ts': fetching('same', 'same'), 'b.ts': fetching('b') });
     write(root, 'a.ts', fetching('same', 'new'));
     rmSync(path.join(root, 'b.ts'));
-    expect((await fallacies(root, 'check')).stderr).toContain('2 entries match no finding');
+    expect((await fallacies(root, 'check')).stderr).toContain(
+      '2 entries match no finding; run `npx --no-install fallacies baseline --prune`',
+    );
     expect((await fallacies(root, 'baseline', '--prune')).stdout).toBe(`${FILE}: 1 accepted (0 added, 2 removed); 1 new, not added\n`);
     expect(await reported(root)).toEqual(['a.ts:3']);
   });

@@ -95,3 +95,54 @@ it('keeps the entry of code that has moved out of the paths that baseline prunes
   await fallacies(root, 'baseline', '--prune', 'a.ts');
   expect(await reported(root)).toEqual([]);
 });
+
+describe('a baseline, when the file of an entry remains', () => {
+  const STRIPE =
+    "import retry from 'async-retry'; import Stripe from 'stripe';\nconst stripe = new Stripe(process.env.KEY, { timeout: 900, maxNetworkRetries: 0 });\n";
+  const charging = (name: string, amount: string): string =>
+    `${STRIPE}export const ${name} = (o) => retry(() => stripe.charges.create({ amount: ${amount} }), { retries: 3, randomize: true });\n`;
+  const redis = (name: string, options: string): string =>
+    `import Redis from 'ioredis';\nexport const ${name} = new Redis(${options});\nexport const read = async (key) => await ${name}.get(key);\n`;
+  const user = (name: string, options: string): string =>
+    `export async function ${name}(id) { return await fetch(\`\${process.env.API_URL}/users/\${id}\`${options}); }\n`;
+  const insecure = (peer: string): string => `import https from 'node:https'; import axios from 'axios';
+const agent = new https.Agent({ rejectUnauthorized: false });
+export const load = async () => await axios.get('https://${peer}.example', { httpsAgent: agent, timeout: 900 });\n`;
+  const based = (base: string): string =>
+    `import axios from 'axios';\n${base}\nconst api = axios.create({ baseURL: BASE });\nexport const load = async () => await api.get('/a');\n`;
+  const GENERIC = 'export async function handler(url) { return await fetch(url); }\n';
+  const BOUNDED = "{ host: 'cache', commandTimeout: 900 }";
+
+  it.each([
+    ['another retried charge', charging('chargeOrder', 'o.total'), REST, charging('renew', 'o.price')],
+    ['an equal charge in another function', charging('chargeOrder', 'o.total'), REST, charging('renew', 'o.total')],
+    ['a client beside a fixed one', redis('cache', ''), redis('cache', BOUNDED), redis('sessions', '')],
+    ['a client that the fixed one imports', redis('cache', ''), `import './b';\n${redis('cache', BOUNDED)}`, redis('sessions', '')],
+    ['another client of the same server', redis('cache', 'process.env.REDIS_URL'), REST, redis('limiter', 'process.env.REDIS_URL')],
+    ['another request to the same address', user('getUser', ''), REST, user('removeUser', ", { method: 'DELETE' }")],
+    ['an equal option for another peer', insecure('legacy'), REST, insecure('bank')],
+    ['an equal client for another peer', based("const BASE = 'https://a.example';"), REST, based("import { BASE } from './bank';")],
+    ['an equal call that names no peer', GENERIC, REST, GENERIC],
+  ])('does not accept %s', async (_name, before, a, b) => {
+    const root = scratch({ 'a.ts': before, 'bank.ts': "export const BASE = 'https://bank.example';\n" });
+    expect((await fallacies(root, 'baseline')).stdout).toContain('1 accepted');
+    write(root, 'a.ts', a);
+    write(root, 'b.ts', b);
+    expect(await reported(root)).toEqual([expect.stringMatching(/^b\.ts:/)]);
+  });
+
+  it('accepts no copy of moved code in a partial run, until it gets an entry of its own', async () => {
+    const root = scratch({ 'a.ts': REST + FAULTY });
+    await fallacies(root, 'baseline');
+    write(root, 'a.ts', REST);
+    write(root, 'b.ts', FAULTY);
+    commitAll(root);
+    expect(await reported(root, 'b.ts')).toEqual([]);
+    write(root, 'c.ts', FAULTY);
+    git(root, 'add', '-A');
+    for (const flags of [[], ['c.ts'], ['a.ts', 'c.ts'], ['--staged'], ['--staged-only']])
+      expect(await reported(root, ...flags), flags.join()).toEqual(['c.ts:1']);
+    await fallacies(root, 'baseline', 'c.ts');
+    expect(await reported(root)).toEqual([]);
+  });
+});

@@ -44,15 +44,9 @@ const versioned =
 
 export const REFACTORINGS: Readonly<Record<string, Edit>> = {
   move: moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(names) })),
-  'move and rename': moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(renamed(names)) })),
-  'move and edit': moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(renamed(names), ", { method: 'GET' }") })),
-  'move and edit from a deleted file': moved(0, (names) => ({ 'b.js': loader(renamed(names), ", { method: 'GET' }") })),
-  'move that imports its address': (names) => {
-    const [base, code] = [
-      `export const BASE = '${names.url}';\n`,
-      `export const ${names.fn} = async () => await fetch(\`\${BASE}/today\`);`,
-    ];
-    return { before: { 'a.js': base + code }, after: { 'a.js': base, 'b.js': `import { BASE } from './a.js';\n${code}` }, added: 0 };
+  'move of a call that names no peer': (names) => {
+    const code = `export const ${names.fn} = async (url) => await fetch(url);\n`;
+    return { before: { 'a.js': REST + code }, after: { 'a.js': `export { ${names.fn} } from './b.js';\n`, 'b.js': code }, added: 0 };
   },
   'move to another peer': moved(1, (names) => ({ 'a.js': REST, 'b.js': loader(elsewhere(names)) })),
   'move and copy': moved(1, (names) => ({ 'a.js': REST, 'b.js': loader(names), 'c.js': loader(renamed(names)) })),
@@ -66,6 +60,12 @@ export const REFACTORINGS: Readonly<Record<string, Edit>> = {
     'b.js': helper(names),
   })),
   'helper for another peer': extracted(1, (names) => ({ 'a.js': HEAD + helper(elsewhere(names)) + transaction(names, TELL) })),
+  'helper with an added call': extracted(1, (names) => ({
+    'a.js': HEAD + helper(names).replace(' }\n', ` ${request(elsewhere(names), 'id')} }\n`) + transaction(names, TELL),
+  })),
+  'helper that makes the call twice': extracted(1, (names) => ({
+    'a.js': `${HEAD}${helper(names)}async function both() { await tell(1); await tell(2); }\n${transaction(names, 'await both();')}`,
+  })),
   'helper beside the call': extracted(1, (names) => ({
     'a.js': HEAD + helper(names) + transaction(names, request(names, 'order.id') + TELL),
   })),
@@ -77,6 +77,12 @@ export const REFACTORINGS: Readonly<Record<string, Edit>> = {
   })),
 
   version: versioned(0, "'v2/pay', {"),
+  'other variable in the path': ({ fn, url }) => {
+    const using = (name: string): Files => ({
+      'a.js': `export const ${fn} = async (users, payouts) => await fetch(\`${url}/api/\${${name}}\`);`,
+    });
+    return { before: using('users'), after: using('payouts'), added: 1 };
+  },
   'version and path': versioned(1, "'v2/refund', {"),
   'version beside the old one': versioned(1, "'v2/pay', {", "'v1/pay', {"),
   'version beside the fixed one': versioned(1, "'v1/pay', { timeout: 900,", "'v2/pay', {"),

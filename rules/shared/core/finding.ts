@@ -66,6 +66,8 @@ export interface Judgement extends Partial<MessageParts> {
   readonly cautions?: readonly Note[];
   /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
   readonly cause?: Location;
+  /** For 'breaks' in a transaction: the remote call that the statement leads to, if it leads to no other. */
+  readonly onlyCall?: Location;
   /** For 'breaks': set if the rule has seen that money is at stake. */
   readonly stakes?: 'money';
   /** For 'breaks': nothing was seen to use the code, and `reason` says why. */
@@ -178,9 +180,11 @@ export interface Traits {
   readonly route?: string;
   /** The target without API versions and the objects that hold its settings, if that differs. */
   readonly loose?: string;
-  /** The loose target without a leading API version and the names of the variables in its path, if that differs. */
+  /** The loose target without a leading API version, if that differs. */
   readonly endpoint?: string;
-  /** For a call of a helper: the targets and endpoints of the calls in it that the evidence names. */
+  /** For a remote call in a transaction: the loose target without the names of the ids in its path, if that differs. */
+  readonly shape?: string;
+  /** For a call of a helper in a transaction: the target and shape of its remote call, if it makes only one. */
   readonly through?: readonly string[];
   /** The scope, route and target of similar calls in the file that have no finding. A list of 32 may be incomplete. */
   readonly clearedSites?: readonly string[];

@@ -40,6 +40,7 @@ export function breaks<MessageId extends string>(
     | 'sharedFix'
     | 'timeoutGroup'
     | 'cause'
+    | 'onlyCall'
     | 'yieldsTo'
   > = {},
 ): SiteVerdict<MessageId> {

@@ -1,6 +1,6 @@
 /** Matches a baseline against a run that may cover only part of the repository. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { matchBaseline, type Baseline, type Matches } from '../../baseline/index.ts';
+import { matchBaseline, moveKey, type Baseline, type Matches } from '../../baseline/index.ts';
 import { existsIn, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
@@ -36,20 +36,23 @@ export function matchRun(baseline: Baseline, run: Run): Matches {
   return matchBaseline(baseline, inOrder(run), existsIn(run.analysis.root, run.analysis.fileSystem));
 }
 
-/** Also follows code out of a file that remains. */
-export async function matchRunWithMoves(baseline: Baseline, run: Run): Promise<Matches> {
+/** Also follows code out of a file that remains. A partial run needs `analyseAll`, or it would take a copy for the code that moved. */
+export async function matchRunWithMoves(baseline: Baseline, run: Run, analyseAll?: () => Promise<Analysis>): Promise<Matches> {
   const matches = matchRun(baseline, run);
+  const { root, fileSystem } = run.analysis;
+  const exists = existsIn(root, fileSystem);
   const used = new Set(matches.values());
-  const signsOf = ({ rule, traits }: Pick<Finding, 'rule' | 'traits'>): readonly string[] =>
-    traits ? [rule + traits.target, rule + traits.code] : [];
-  const free = new Set(baseline.entries.filter((entry) => !used.has(entry)).flatMap(signsOf));
-  const findings = inOrder(run).filter((finding) => !matches.has(finding) && signsOf(finding).some((sign) => free.has(sign)));
+  const free = new Set(baseline.entries.filter((entry) => !used.has(entry)).flatMap((entry) => moveKey(entry) ?? []));
+  const findings = inOrder(run).filter((finding) => !matches.has(finding) && free.has(moveKey(finding) ?? ''));
   if (findings.length === 0) return matches;
   // These load the compiler, which a cached run otherwise does without.
   const { parserOf } = await import('../../engine/follow-edits.ts');
   const { withMoves } = await import('../../engine/follow-moves.ts');
-  const { root, fileSystem } = run.analysis;
-  return withMoves(baseline, matches, findings, parserOf(sourceReader(root, run.buffers, fileSystem)), existsIn(root, fileSystem));
+  const read = sourceReader(root, run.buffers, fileSystem);
+  const fileAt = parserOf((path) => (exists(path) ? read(path) : undefined));
+  const all = withMoves(baseline, matches, findings, fileAt);
+  const needsAllFiles = analyseAll !== undefined && all.size > matches.size;
+  return needsAllFiles ? await matchRunWithMoves(baseline, { ...run, allPaths: await analyseAll() }) : all;
 }
 
 /** Findings that the run does not show get their entries first, so that a copy is reported by the run that sees it. */

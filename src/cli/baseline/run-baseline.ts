@@ -6,6 +6,7 @@ import { Baseline, BASELINE_FILE, formatBaseline, hasNewWrite, toEntry, type Bas
 import { checkSize, LIMITS } from '../../discover/index.ts';
 import { baselineAt } from '../../engine/baseline.ts';
 import { InputError } from '../../base/input-error.ts';
+import type { Analysis } from '../../engine/result.ts';
 import type { Buffer } from '../../engine/source-host.ts';
 import { toWarnings } from '../../report/index.ts';
 import { analyseSelection, type RuleSelection } from '../check/analyse-selection.ts';
@@ -32,10 +33,10 @@ export async function runBaseline(given: readonly string[], options: BaselineOpt
   const analysis = await analyseSelection(selection, options, cached);
   // The code of an entry that seems stale may have moved out of the given paths.
   const mayLoseEntries = selection.paths.length > 0 && staleEntries(baseline, matchRun(baseline, { analysis }), analysis).size > 0;
-  const allPaths = mayLoseEntries
-    ? await analyseSelection({ ...selection, paths: [] }, options, cached)
-    : await analyseForMoves(existing, selection, options, cached);
-  const matches = await matchRunWithMoves(baseline, { analysis, allPaths });
+  const analyseAll = (): Promise<Analysis> => analyseSelection({ ...selection, paths: [] }, options, cached);
+  const allPaths = mayLoseEntries ? await analyseAll() : await analyseForMoves(existing, selection, options, cached);
+  const seesAll = selection.paths.length === 0 || allPaths !== undefined;
+  const matches = await matchRunWithMoves(baseline, { analysis, allPaths }, seesAll ? undefined : analyseAll);
   const stale = staleEntries(baseline, matches, analysis, allPaths);
   const updated = updatedEntries(analysis.findings, matches, options);
   const missing = analysis.findings.filter((finding) => !finding.suppression && !matches.has(finding)).map(toEntry);

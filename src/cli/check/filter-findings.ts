@@ -17,6 +17,8 @@ export interface Filters {
   readonly isChanged: ((path: string) => boolean) | undefined;
   /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
   readonly stagedOnly?: boolean;
+  /** For a run of some files: judges all of them. */
+  readonly analyseAll?: (() => Promise<Analysis>) | undefined;
   /** Explains the answers that `isChanged` has given. */
   readonly notes?: () => readonly string[];
 }
@@ -31,9 +33,10 @@ export async function filterFindings(
   analysis: Analysis,
   filters: Filters,
   { allPaths, buffers }: Omit<Run, 'analysis'>,
+  launcher: string,
 ): Promise<Filtered> {
-  const { baseline, preexisting, redundant, isChanged, stagedOnly, notes: explain } = filters;
-  const matches = baseline && (await matchRunWithMoves(baseline, { analysis, allPaths, buffers, isChanged }));
+  const { baseline, preexisting, redundant, isChanged, stagedOnly, analyseAll, notes: explain } = filters;
+  const matches = baseline && (await matchRunWithMoves(baseline, { analysis, allPaths, buffers, isChanged }, analyseAll));
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const all = analysis.findings.filter((finding) => !redundant?.has(finding));
   const unaccepted = matches ? withoutMatched(all, matches) : all;
@@ -46,7 +49,7 @@ export async function filterFindings(
   const judgements = isChanged
     ? analysis.judgements.filter((judgement) => judgement.verdict !== 'unknown' || filesOf(judgement).some(isChanged))
     : analysis.judgements;
-  const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings) : [])];
+  const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings, launcher) : [])];
   if (preexisting) notes.push(...newSinceNotes(preexisting, findings), ...undecidedNotes(unpaired.filter(wasUndecided)));
   return {
     analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
@@ -73,7 +76,7 @@ function filesOf({ location, related }: Pick<Finding, 'location' | 'related'>): 
   return [location.path, ...related.map((evidence) => evidence.location.path)];
 }
 
-function baselineNotes(matches: Matches, stale: number, reported: readonly Finding[]): readonly string[] {
+function baselineNotes(matches: Matches, stale: number, reported: readonly Finding[], launcher: string): readonly string[] {
   const grown = reported.filter((finding) => matches.has(finding));
   const notes = new Set(
     grown.map((finding) => {
@@ -86,19 +89,19 @@ function baselineNotes(matches: Matches, stale: number, reported: readonly Findi
   );
   if (stale > 0) {
     notes.add(
-      `${BASELINE_FILE}: ${stale} ${stale === 1 ? 'entry matches' : 'entries match'} no finding; run \`fallacies baseline --prune\``,
+      `${BASELINE_FILE}: ${stale} ${stale === 1 ? 'entry matches' : 'entries match'} no finding; run \`${launcher} baseline --prune\``,
     );
   }
-  return [...notes, ...oldEntryNotes(matches)];
+  return [...notes, ...oldEntryNotes(matches, launcher)];
 }
 
 /** Entries of earlier releases list no writes. Pruning adds them only to an entry that has traits. */
-function oldEntryNotes(matches: Matches): readonly string[] {
+function oldEntryNotes(matches: Matches, launcher: string): readonly string[] {
   const old = [...matches].filter(([finding, entry]) => finding.traits?.writes !== undefined && entry.traits?.writes === undefined);
   if (old.length === 0) return [];
   const remedy = old.every(([, entry]) => entry.traits !== undefined)
-    ? '`fallacies baseline --prune`'
-    : '`fallacies baseline` while `check` reports nothing';
+    ? `\`${launcher} baseline --prune\``
+    : `\`${launcher} baseline\` while \`check\` reports nothing`;
   const subject = old.length === 1 ? '1 entry is' : `${old.length} entries are`;
   return [`${BASELINE_FILE}: ${subject} too old to notice a write that is added to a retry or lock; run ${remedy}`];
 }

@@ -1,8 +1,9 @@
 /** `--new-since`: the findings of the merge base serve as a baseline. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { Baseline, newWriteNote, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
-import { createFileHost } from '../../discover/index.ts';
+import { createFileHost, type FileSystem } from '../../discover/index.ts';
 import { openRepository } from '../../engine/repository.ts';
 import type { Analysis } from '../../engine/result.ts';
 import { listMovedRoot } from '../git/list-files.ts';
@@ -12,7 +13,7 @@ import type { Io } from '../io.ts';
 import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
-import type { CacheFlags } from './cached-engine.ts';
+import { withCache, type CacheFlags } from './cached-engine.ts';
 import { isCall } from './new-calls.ts';
 import { changedSources, filesWithPartners, type CurrentRequest } from './partner-files.ts';
 import { searchOfBase } from './place-search.ts';
@@ -22,8 +23,8 @@ export interface AnalysedBase {
   readonly analysis: SourcedAnalysis;
   /** Its source files that are now edited or gone. */
   readonly changed: ReadonlySet<string>;
-  /** Analyses some of its files again, with their hotspots and sites. */
-  readonly inspect: (files: readonly string[]) => Promise<Analysis>;
+  /** Analyses some of its files again, with their hotspots and sites. `altered` gives a tree to read in its place. */
+  readonly inspect: (files: readonly string[], altered?: (base: FileSystem) => FileSystem) => Promise<Analysis>;
 }
 
 /** What the merge base has. */
@@ -54,7 +55,7 @@ export async function findPreexisting(
   bases: readonly Snapshot[],
   current: SourcedAnalysis,
   request: CurrentRequest,
-  options: RuleSelection & CacheFlags,
+  options: RuleSelection & CacheFlags & { readonly failOn?: string },
   session: Session,
   answered: readonly string[] = [],
 ): Promise<Preexisting> {
@@ -73,7 +74,7 @@ export async function findPreexisting(
         : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
     const whole = { root, paths: [], ...(examples && { examples }) };
-    const needsNoCalls = (plain: Analysis): boolean => isPairedWithoutCalls(current, plain, changed);
+    const needsNoCalls = (plain: Analysis): boolean => isPairedWithoutCalls(current, plain, changed, options.failOn);
     const analysis = isSame
       ? { ...current, fileSystem: base }
       : await analyseSelection(
@@ -81,12 +82,15 @@ export async function findPreexisting(
           options,
           withSnapshot(session, options, base, { settings, needsNoCalls }),
         );
-    const inspect = (files: readonly string[]): Promise<Analysis> =>
-      analyseSelection(
+    const inspect: AnalysedBase['inspect'] = async (files, altered) => {
+      const inspected = await analyseSelection(
         { ...whole, hotspots: true, subset: { files, hotspotsAnsweredBy: 'these-files', isForPairing: true } },
         options,
-        withSnapshot(session, { cache: false }, base, { settings }),
+        withCache(session, { cache: false }, { fileSystem: altered?.(base) ?? base, settings }),
       );
+      base.assertComplete();
+      return inspected;
+    };
     analysed.push({ analysis, changed, inspect });
   }
   const analyses = analysed.map(({ analysis }) => analysis);
@@ -118,12 +122,18 @@ export function newSinceNotes({ damaged, matches }: Paired, reported: readonly F
   ];
 }
 
-/** Whether no current finding could have its partner among the findings at calls, which a plain run lacks. */
-function isPairedWithoutCalls({ findings }: Analysis, plain: Analysis, changed: ReadonlySet<string>): boolean {
-  const unchanged = new Set(plain.files.map(({ path }) => path).filter((path) => !changed.has(path)));
+/**
+ * Whether a plain run will do, although it lacks the findings at calls. It shows only which files relied on a client.
+ * A call may have changed clients within such a file, so one that could fail the run needs its own partner.
+ */
+function isPairedWithoutCalls({ findings }: Analysis, plain: Analysis, changed: ReadonlySet<string>, failOn: string | undefined): boolean {
   const known = new Set(plain.findings.map(({ fingerprint }) => fingerprint));
-  const isSettled = (finding: Finding): boolean =>
-    isCall(finding) ? unchanged.has(finding.location.path) : known.has(finding.fingerprint);
+  const clients = plain.judgements.filter(({ usedIn }) => usedIn !== undefined);
+  const reliedOnClient = ({ location: { path }, related: [client] }: Finding): boolean =>
+    clients.some(({ location, usedIn }) => isDeepStrictEqual(location, client?.location) && usedIn?.includes(path) === true);
+  const isOldCall = (call: Finding): boolean =>
+    call.severity === 'low' && failOn !== 'low' && !changed.has(call.location.path) && reliedOnClient(call);
+  const isSettled = (finding: Finding): boolean => known.has(finding.fingerprint) || (isCall(finding) && isOldCall(finding));
   return findings.filter(({ rule }) => rule === 'require-timeout').every(isSettled);
 }
 

@@ -32,8 +32,9 @@ export async function pairWithBase({ baseline, bases, damaged }: Preexisting, ru
   for (const base of bases) {
     for (const [now, before] of await follow(base, base.analysis.findings, run, unmatched(), taken, byEdits))
       matches.set(now, toEntry(before));
-    // A base from the cache of a plain run has no findings at calls.
-    for (const call of unmatched().filter(isCall).filter(isUnchangedIn(base))) matches.set(call, toEntry(call));
+    // A base from the cache of a plain run has no findings at calls. It serves only if all the current ones are old.
+    const oldCalls = base.analysis.isPlainRun ? unmatched().filter(isCall) : [];
+    for (const call of oldCalls) matches.set(call, toEntry(call));
     const earlier = (base.analysis.hotspots ?? []).map(asItem);
     for (const pairing of [inPlace, byEdits<Item>]) {
       const unpaired = questions.filter(({ fingerprint }) => !hotspots.has(fingerprint));
@@ -42,7 +43,7 @@ export async function pairWithBase({ baseline, bases, damaged }: Preexisting, ru
   }
   const undecided = new Set<Finding>();
   for (const base of bases) {
-    for (const finding of await undecidedIn(base, unmatched().filter(isUnchangedIn(base)), textsOf(run))) undecided.add(finding);
+    for (const finding of await undecidedIn(base, unmatched().filter(isUnchangedIn(base)), analysis)) undecided.add(finding);
   }
   return { matches, hotspots, undecided, damaged };
 }

@@ -1,33 +1,42 @@
-/** `--new-since`: untouched code is not new just because the analysis can now decide what it could not at the merge base. */
+/** `--new-since`: a missing timeout is not new if the change only supplies what the rule needed to decide on old code. */
 import type { Finding, Judgement } from '../../../rules/shared/core/finding.ts';
 import { overlaps } from '../../../rules/shared/core/overlaps.ts';
-import { isSourcePath } from '../../discover/index.ts';
+import { createFileHost } from '../../discover/index.ts';
 import { provenanceOf } from '../../engine/provenance.ts';
 import type { Analysis } from '../../engine/result.ts';
+import { isCall } from './new-calls.ts';
 import type { AnalysedBase } from './new-since.ts';
-import { sourceReader } from './source-reader.ts';
+import type { SourcedAnalysis } from './snapshot-engine.ts';
 
-type Read = (path: string) => string | undefined;
-
-/** Those of these findings in unchanged files where the base had a hotspot or an undecided site of their rule, in code that was used. */
-export async function undecidedIn(base: AnalysedBase, findings: readonly Finding[], read: Read): Promise<readonly Finding[]> {
-  const readBase = sourceReader(base.analysis.root, undefined, base.analysis.fileSystem);
-  const candidates = findings.filter((finding) => !wasDecided(finding, base.analysis) && !citesNewCode(finding, read, readBase));
+/**
+ * Those of these findings in unchanged files that the base could not decide, and that its own sources have once their gaps are filled.
+ * An undecided site may well have had a timeout, so a finding that needs an edit of a source is new.
+ * Only a timeout is a fault by its absence: for other rules, the value that fills a gap may be the fault.
+ */
+export async function undecidedIn(base: AnalysedBase, findings: readonly Finding[], current: SourcedAnalysis): Promise<readonly Finding[]> {
+  const candidates = findings.filter((one) => one.rule === 'require-timeout' && !isCall(one) && !wasDecided(one, base.analysis));
   if (candidates.length === 0) return [];
-  const earlier = await base.inspect([...new Set(candidates.map(({ location }) => location.path))]);
+  const files = [...new Set(candidates.map(({ location }) => location.path))];
+  const earlier = await base.inspect(files);
   const open = [
     ...earlier.judgements.filter(({ verdict }) => verdict === 'unknown'),
     ...(earlier.hotspots ?? []).filter(({ source }) => source !== 'unused-code'),
   ];
   const provenance = provenanceOf(earlier);
   if (provenance === undefined) return [];
-  // This loads the compiler, which a cached run otherwise does without.
-  const { hasMissingOptions } = await import('../../engine/missing-options.ts');
+  // These load the compiler, which a cached run otherwise does without.
+  const { restoredOptions } = await import('../../engine/missing-options.ts');
+  const { withGapsFilled } = await import('./filled-gaps.ts');
+  const restoredFor = restoredOptions(provenance.world, createFileHost(current.root, { fileSystem: current.fileSystem }));
   const wasOpen = ({ rule, location }: Finding): boolean =>
-    open.some((one) => one.rule === rule && overlaps(one.location, location)) || hasMissingOptions(location, provenance.world);
+    open.some((one) => one.rule === rule && overlaps(one.location, location)) || restoredFor(location).length > 0;
   const disuse = provenance.disuse();
   const wasUsed = ({ location: { path, start } }: Finding): boolean => !disuse.isUnusedAt(path, start.offset);
-  return candidates.filter((finding) => wasOpen(finding) && wasUsed(finding));
+  const undecided = candidates.filter((finding) => wasOpen(finding) && wasUsed(finding));
+  if (undecided.length === 0) return [];
+  const modules = undecided.flatMap(({ location }) => restoredFor(location));
+  const filled = await base.inspect(files, (tree) => withGapsFilled(tree, current, modules));
+  return undecided.filter(({ fingerprint }) => filled.findings.some((one) => one.fingerprint === fingerprint));
 }
 
 function wasDecided({ rule, location: { path, start } }: Finding, { judgements }: Analysis): boolean {
@@ -36,21 +45,10 @@ function wasDecided({ rule, location: { path, start } }: Finding, { judgements }
   return judgements.some((one) => isThere(one) && (one.verdict === 'holds' || one.verdict === 'breaks'));
 }
 
-/** Such as a request that was added to a helper, which an untouched transaction calls. */
-function citesNewCode({ related }: Finding, read: Read, readBase: Read): boolean {
-  const squeezed = (text = ''): string => text.replace(/\s+/g, '');
-  return related.some(({ location: { path, start, end } }) => {
-    if (!isSourcePath(path)) return false;
-    const code = squeezed(read(path)?.slice(start.offset, end.offset));
-    const timesIn = (text: string | undefined): number => squeezed(text).split(code).length;
-    return code !== '' && timesIn(read(path)) > timesIn(readBase(path));
-  });
-}
-
-/** Says which findings were left out for this reason. */
+/** Says which findings were left out for this reason. Notes that differ only before their colon would be printed as one. */
 export function undecidedNotes(findings: readonly Finding[]): readonly string[] {
   return findings.map(
     ({ rule, location: { path, start } }) =>
-      `${path}:${start.line}: this ${rule} finding counts as old: its file is unchanged, and the rule could not decide there at the merge base. Run without --new-since to see it`,
+      `--new-since: the ${rule} finding at ${path}:${start.line} counts as old, since the change only supplies a value or module that the merge base lacked. Run without --new-since to see it`,
   );
 }

@@ -81,7 +81,23 @@ export function firstServiceCallIn(program: Program, unit: FileUnit, body: Body)
 
 function describeCall(program: Program, { unit, call }: CallRef, reached: Outgoing): LeavingCall {
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
-  return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }) };
+  const onlyCall = isOnlyCall(program, reached) && locate(reached.ref.unit, reached.ref.call.span);
+  return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }), ...(onlyCall && { onlyCall }) };
+}
+
+/** Whether the helpers on the path to a remote call lead to no other, and to this one only once. */
+function isOnlyCall(program: Program, { hops: [statement, ...inner], ref }: Outgoing): boolean {
+  if (statement === undefined) return true;
+  const leadsOut = (one: CallRef): boolean => outgoingOfCall(program, one, 'peers').length > 0;
+  const isAlone = ({ unit, call }: CallRef): boolean =>
+    !callsRunNow(unit, call.function).some(
+      (other) => other !== call && !contains(other.span, call.span) && leadsOut({ unit, call: other }),
+    );
+  return (
+    outgoingOfCall(program, statement, 'peers').length === 1 &&
+    [...inner, ref].every(isAlone) &&
+    !arePathsTruncated(program, statement, 'peers', runsOnlyOutsideTransaction)
+  );
 }
 
 /** The lock may be taken in the body, in a function that it calls, or in the wrapper that opens the transaction. */
