@@ -7,6 +7,7 @@ export { toGitlab } from './check/gitlab.ts';
 export { toHtml } from './review/html.ts';
 export { maskedLines, redactedLines } from './review/html/redact.ts';
 export { toJobSummary } from './check/job-summary.ts';
+export { count } from './markdown-text.ts';
 export { toJson } from './json.ts';
 export { RISKS_RULE, riskText } from './check/listed-risks.ts';
 export { toMarkdown } from './review/markdown.ts';

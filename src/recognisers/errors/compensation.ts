@@ -22,8 +22,8 @@ import {
   type SideEffect,
 } from '../../models/side-effects/index.ts';
 
-/** A read, a log row, a message, or a note that the outcome is open. `earlier` are the writes before the request, if they are known. */
-function undoesNothing(program: Program, write: ReachedEffect, earlier?: readonly SideEffect[]): boolean {
+/** A read, a log row, a message, or a note that the outcome is open. `earlier` are the writes before the request. */
+function undoesNothing(program: Program, write: ReachedEffect, earlier: readonly SideEffect[]): boolean {
   return (
     write.effect.operation === 'read' ||
     ['incidental', 'message'].includes(stakeOf(program, write).kind) ||
@@ -50,7 +50,7 @@ export function isNamedAsRefund(program: Program, effect: SideEffect, { unit, ca
 }
 
 /** It stores only a status such as `pending`, or a note. After a claim of the row, `pending` hands it back to be sent again. */
-function leavesOpen(write: SideEffect, earlier: readonly SideEffect[] | undefined): boolean {
+function leavesOpen(write: SideEffect, earlier: readonly SideEffect[]): boolean {
   const statesOf = ({ assignments }: SideEffect): readonly string[] =>
     assignments
       .filter(({ column }) => STATE_SUFFIX.test(column))
@@ -60,5 +60,5 @@ function leavesOpen(write: SideEffect, earlier: readonly SideEffect[] | undefine
   if (assignments.length === 0 || !assignments.every(({ column }) => isRemark(column) || WRITE_STAMP.test(column))) return false;
   const claims = (other: SideEffect): boolean =>
     other.operation !== 'insert' && namesTableOf(tableNameOf(write), other) && statesOf(other).some((state) => !POLLED_STATE.test(state));
-  return statesOf(write).every((state) => OPEN_OUTCOME.test(state) && !(POLLED_STATE.test(state) && (earlier?.some(claims) ?? true)));
+  return statesOf(write).every((state) => OPEN_OUTCOME.test(state) && !(POLLED_STATE.test(state) && earlier.some(claims)));
 }

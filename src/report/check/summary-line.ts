@@ -1,4 +1,5 @@
 import { visible } from '../../base/visible.ts';
+import { count } from '../markdown-text.ts';
 import type { CheckReport } from './check-report.ts';
 
 /** Reasons whose key does not explain itself. */
@@ -87,8 +88,4 @@ function placesText({ places }: CheckReport): string {
 function unknownText(unknown: number, shown: boolean): string {
   if (unknown === 0) return '';
   return `${count(unknown, 'place')} that the rules could not decide${shown ? '' : ': --show unknown'}`;
-}
-
-function count(n: number, noun: string): string {
-  return `${n} ${noun}${n === 1 ? '' : 's'}`;
 }

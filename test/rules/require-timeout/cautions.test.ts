@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isPrinted, preconditionNotes } from '../../../src/catalog/index.ts';
-import type { Precondition } from '../../../src/catalog/schema.ts';
+import { isPrinted, preconditionNotes, type Precondition } from '../../../src/catalog/index.ts';
 import { checkJson, fallacies } from '../../support/real-cli.ts';
 import { scratch } from '../../support/scratch.ts';
 

@@ -17,8 +17,7 @@ export function violatedByWrite(program: Program, ref: CallRef, reported: CallRe
   const writes = possibleWrites(program, ref, callee);
   if (writes.length === 0) return undefined;
   const hazard = hazardOfCall('no-keyless-write', ref, reported);
-  const isSafeToRepeat = (write: CallRef): boolean =>
-    isIdempotent(program, write, callee) || hasStableKey(program, write, callee, undefined);
+  const isSafeToRepeat = (write: CallRef): boolean => isIdempotent(program, write, callee) || hasStableKey(program, write, callee);
   if (writes.every(isSafeToRepeat)) return { ...hazard, isGuess: true };
   const losesId = readsId(program, ref) && !writes.every((write) => isNamedAsRead(program, callPathOf(write), callee));
   return losesId ? { ...hazard, unmet: 'no-created-id' } : hazard;

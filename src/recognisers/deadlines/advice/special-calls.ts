@@ -74,7 +74,7 @@ export function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall
     mentionsPayment(traitsOf(program, write));
   return possibleWrites(program, ref, callee)
     .filter((write) => mayPay(write) && !isIdempotent(program, write, callee))
-    .map((write) => (hasStableKey(program, write, callee, undefined) ? 'payment' : 'keyless-payment'));
+    .map((write) => (hasStableKey(program, write, callee) ? 'payment' : 'keyless-payment'));
 }
 
 function mentionsPayment({ options, texts }: RequestTraits): boolean {
@@ -94,6 +94,6 @@ export function sendsUnknownWrite(program: Program, ref: CallRef): boolean {
     return address === '' || (address.endsWith('x') && /^[x/]*$/.test(address.replace(/^\w+:\/\/[^/]*/, '')));
   };
   return possibleWrites(program, ref, callee).some(
-    (write) => hasUnknownPath(write) && !isIdempotent(program, write, callee) && !hasStableKey(program, write, callee, undefined),
+    (write) => hasUnknownPath(write) && !isIdempotent(program, write, callee) && !hasStableKey(program, write, callee),
   );
 }

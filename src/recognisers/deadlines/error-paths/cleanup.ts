@@ -1,10 +1,13 @@
 /** Whether an error skips a release, or leaves an outer variable in the state that it has while the call runs. */
 import { isReleaseName } from '../../../link/heuristics/index.ts';
 import {
+  argumentId,
+  callsOnReceiver,
   contains,
   enclosuresOf,
   endsAfter,
   exitsOf,
+  functionLiteral,
   isCatchClause,
   isFinallyBlock,
   isTryBlock,
@@ -12,7 +15,7 @@ import {
   nodesIn,
   rootOf,
 } from '../../../link/ir/index.ts';
-import type { FileUnit, FunctionFacts, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, Node, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
 import { calleeText, lastSegment, valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
@@ -47,8 +50,12 @@ export function skippedCleanupAt(program: Program, unit: FileUnit, fn: FunctionF
   return firstSet && hazardAt('no-state-left', unit, firstSet.span, `\`${changeAt(unit, fn, firstSet)?.target ?? ''}\``);
 }
 
-/** The first node of a skipped callback that resets something which the nodes that run on an error leave alone. */
-export function skippedCleanup(unit: FileUnit, fn: FunctionFacts, onError: readonly Node[]): readonly Hazard[] {
+/** `load().then(() => { running = false; })`: the first reset in the skipped callback that no later callback of the chain makes too. */
+export function skippedCleanupInThen(unit: FileUnit, call: CallEvent): readonly Hazard[] {
+  const fn = unit.methodName(call) === 'then' ? functionLiteral(unit, argumentId(call, 0)) : undefined;
+  if (fn === undefined) return [];
+  const others = [...call.arguments.slice(1), ...callsOnReceiver(unit, call.result).flatMap((next) => next.arguments)];
+  const onError = others.flatMap(({ value }) => nodesIn(functionLiteral(unit, value)?.body ?? []));
   const undone = new Set(onError.map((node) => changeAt(unit, fn, node)?.target));
   const reset = nodesIn(fn.body).find((node) => {
     const change = changeAt(unit, fn, node);
