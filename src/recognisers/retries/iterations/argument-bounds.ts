@@ -40,8 +40,11 @@ function valueInNextCall(program: Program, ref: Ref, iteration: Iteration): Ref 
   switch (value?.kind) {
     case 'default': {
       const next = valueInNextCall(program, { ...ref, id: value.value }, iteration);
-      return next === 'omitted' ? { ...ref, id: value.fallback } : next;
+      const takesDefault = next === 'omitted' || (next !== undefined && program.evaluate(next).is === 'undefined');
+      return takesDefault ? { ...ref, id: value.fallback } : next;
     }
+    case 'choice':
+      return defaultedValueInNextCall(program, ref, value, iteration);
     case 'member':
       return optionInNextCall(ref, { ...value, object: copiedObject(program, ref, value) ?? value.object }, iteration);
     case 'parameter': {
@@ -56,6 +59,24 @@ function valueInNextCall(program: Program, ref: Ref, iteration: Iteration): Ref 
     default:
       return undefined;
   }
+}
+
+/** `options.again ?? true` and `again || false`, if the recursive call passes a constant or nothing. */
+function defaultedValueInNextCall(
+  program: Program,
+  ref: Ref,
+  choice: Expression<'choice'>,
+  iteration: Iteration,
+): Ref | 'omitted' | undefined {
+  if (choice.operator !== '??' && choice.operator !== '||') return undefined;
+  const [given, fallback] = choice.options;
+  const next = valueInNextCall(program, { ...ref, id: given }, iteration);
+  const passed = next === undefined ? undefined : constantOf(program, next);
+  if (passed === undefined) return undefined;
+  const keepsPassed = choice.operator === '??' ? passed !== null : Boolean(passed);
+  if (keepsPassed) return next;
+  // A fallback that is no constant may have another value in the next call.
+  return constantOf(program, { ...ref, id: fallback }) === undefined ? undefined : { ...ref, id: fallback };
 }
 
 /**

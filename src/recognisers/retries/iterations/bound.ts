@@ -60,9 +60,12 @@ export function boundOf(program: Program, ref: Ref, truth: boolean, iteration: I
     case 'result':
       return predicateBound(condition);
     case 'choice':
-      return depth > limits.retryPaths.counterDepth
-        ? TOO_DEEP
-        : (optionalLimitBound(condition, value) ?? defaultedCountdownBound(condition));
+      if (depth > limits.retryPaths.counterDepth) return TOO_DEEP;
+      return (
+        optionalLimitBound(condition, value) ??
+        defaultedCountdownBound(condition) ??
+        (nextCallFlipsFlag(program, ref, truth, iteration) ? ONE_RETRY : undefined)
+      );
     default:
       return undefined;
   }
