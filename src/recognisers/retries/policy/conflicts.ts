@@ -11,12 +11,15 @@ import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { failureKeywords, isPositiveMatch } from '../conditions/keywords.ts';
 import { testsOf, type Path } from '../conditions/path.ts';
+import { retriesLostClaim } from './lost-claims.ts';
 
 type ClassValue = Extract<Abstract, { is: 'class' }>;
 
 export function retriesWriteConflict(program: Program, unit: FileUnit, retried: readonly CallEvent[], failing: readonly Path[]): boolean {
   const isConflict = (path: Path): boolean =>
-    failureKeywords(program, unit, path).some((word) => CONFLICT_ERROR.test(word)) || catchesStateError(program, unit, path, retried);
+    failureKeywords(program, unit, path).some((word) => CONFLICT_ERROR.test(word)) ||
+    catchesStateError(program, unit, path, retried) ||
+    retriesLostClaim(program, unit, path, retried);
   return (failing.length > 0 && failing.every(isConflict)) || retried.some((call) => isVersionedWrite(unit, call));
 }
 
