@@ -87,6 +87,7 @@ export {
   CONDITIONAL_INSERT,
   conflictColumnsIn,
   failsWithItsInsert,
+  FRAGMENT_AFTER_VALUES,
   ignoresSkippedInsert,
   INSERT_STATEMENT,
 } from './repeated-writes.ts';

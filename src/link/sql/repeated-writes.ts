@@ -9,6 +9,13 @@ export const INSERT_STATEMENT = /^\s*insert\s/i;
 /** `ADD points :p`, `SET total = if_not_exists(total, :zero) + :amount`. */
 export const ADDITIVE_UPDATES = /\badd\s+[#\w.]+\s+(:\w+)|([#\w.]+)\s*=\s*(?:\2|if_not_exists\(\s*\2\s*,[^()]*\))\s*[+-]\s*(:\w+)/gi;
 
+/** What a fragment has before `DO NOTHING`, `DO UPDATE` or MySQL's `UPDATE`, if it starts with a conflict clause. */
+export const CONFLICT_CLAUSE_HEAD = /^\s*on\s+(?:conflict\b.*?(?=\bdo\s)|duplicate\s+key\b)/is;
+/** `likes = marks.likes + 1`, `log = marks.log || excluded.log`. */
+export const ADDS_TO_COLUMN = /=[^,=]*(?:\+|-(?!>)|\|\|)|\+/;
+/** In text from `sqlParts`, a fragment where a conflict clause would stand: `VALUES ($1) ?0?`. It captures the number. */
+export const FRAGMENT_AFTER_VALUES = /\)\s*\?(\d+)\?\s*(?:returning\b|;|$)/i;
+
 /** The columns of `ON CONFLICT (a, b)`. */
 export function conflictColumnsIn(text: string): readonly string[] {
   return /\bon\s+conflict\s*\(([^()]*)\)/i.exec(text)?.[1]?.match(/\w+/g) ?? [];

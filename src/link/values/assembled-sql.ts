@@ -10,14 +10,12 @@ import { usesIn } from '../ir/uses.ts';
 import { isSqlStatement } from '../sql/statement-start.ts';
 import type { Abstract, AssembledSql, CallRef, Ref } from './abstract.ts';
 import { projectCallees } from './callee.ts';
+import { sharedConflictClause, type Pieces } from './conflict-clauses.ts';
 import { frameOf } from './frames.ts';
 import { truthOf } from './operators.ts';
 import type { Program } from './program.ts';
 import { reachingValues } from './reaching-values.ts';
 import { refKeys } from './ref-keys.ts';
-
-/** Text, and the expressions that stay interpolated: values, unresolved fragments, and fragments that only some paths add. */
-type Pieces = readonly (string | Ref)[];
 
 /** The most pieces of a fragment, and the most expressions that one statement may visit. Any more stay interpolated. */
 const MAX_PIECES = 500;
@@ -53,11 +51,13 @@ function asTemplate(pieces: Pieces): AssembledSql {
   return { quasis, parts: parts.flatMap((index) => refs[index] ?? []) };
 }
 
-/** What all alternatives begin with, followed by `whole` for the rest. */
+/** What all alternatives begin with, followed by their conflict clause or by `whole` for the rest. */
 function sharedStart(whole: Ref, alternatives: readonly Pieces[]): Pieces {
   const [longest = [whole]] = alternatives.toSorted((a, b) => b.length - a.length);
   const end = longest.findIndex((piece, at) => alternatives.some((other) => other[at] !== piece));
   if (end < 0) return longest;
+  const clause = sharedConflictClause(alternatives.map((pieces) => pieces.slice(end)));
+  if (clause !== undefined) return [...longest.slice(0, end), ...clause];
   return end === 0 ? [whole] : [...longest.slice(0, end), ' ', whole];
 }
 
