@@ -6,6 +6,7 @@ import { attemptsOf } from '../policy/attempts.ts';
 import { delayOf, type DelayAndJitter, type Timer } from '../policy/delay.ts';
 import { cycleFrame, wrappedTimer } from './callback-runners.ts';
 import type { Cycle } from './cycles.ts';
+import { pathsWithLeadingPauses } from './leading-pauses.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
 export function cycleBound(
@@ -16,12 +17,13 @@ export function cycleBound(
   return attemptsOf(program, iteration, { unit, frame: cycleFrame(program, unit, cycle, frame) }, failurePaths);
 }
 
-export function cycleDelay(program: Program, { unit, cycle, iteration, failurePaths }: RecursiveRetry, frame?: Frame): DelayAndJitter {
+export function cycleDelay(program: Program, retry: RecursiveRetry, frame?: Frame): DelayAndJitter {
+  const { unit, cycle, iteration } = retry;
   return delayOf(
     program,
     iteration,
     { unit, frame: cycleFrame(program, unit, cycle, frame) },
-    failurePaths,
+    pathsWithLeadingPauses(program, retry),
     closingTimer(program, unit, cycle),
   );
 }
