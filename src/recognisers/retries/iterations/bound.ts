@@ -22,8 +22,8 @@ export type Bound =
   | { readonly by: 'count'; readonly count?: number }
   /** `Date.now() < deadline`, or `!signal.aborted`. */
   | { readonly by: 'time' | 'signal' }
-  /** `!this.closed`. Shutdown ends the retry, but no number of failures does. */
-  | { readonly by: 'shutdown' }
+  /** `!this.closed`. Shutdown ends the retry, but no number of failures does. `flag` is the expression that is tested. */
+  | { readonly by: 'shutdown'; readonly flag: Ref }
   /** `policy.allows(attempt)`, where the callee is unresolved. */
   | { readonly by: 'unknown'; readonly reason: string };
 
@@ -98,7 +98,7 @@ function comparisonBound(condition: RetryCondition, comparison: Expression<'bina
   }
   const deadline = deadlineBound(condition);
   if (deadline !== undefined) return deadline;
-  if (comparesLifecycleState(program, ref.unit, comparison, truth)) return { by: 'shutdown' };
+  if (comparesLifecycleState(program, ref.unit, comparison, truth)) return { by: 'shutdown', flag: { ...ref, id: left } };
   if (assignmentFlipsComparison(ref.unit, comparison, truth, iteration)) return ONE_RETRY;
   if (nextCallFlipsComparison(program, ref, truth, iteration)) return ONE_RETRY;
   return delegatedBound(condition, left) ?? delegatedBound(condition, right);
@@ -191,19 +191,19 @@ function flagVariableBound({ ref, truth }: RetryCondition, binding: BindingId): 
   if (flag === undefined) return undefined;
   const isLocal = flag.kind === 'let' && ref.unit.function(flag.function)?.kind !== 'module' && !flag.captured;
   const isSetToConstants = flag.writes.length > 1 && flag.writes.every(({ value }) => ref.unit.value(value)?.kind === 'constant');
-  return isLocal && isSetToConstants ? undefined : boundFromName(flag.name, truth);
+  return isLocal && isSetToConstants ? undefined : boundFromName(ref, flag.name, truth);
 }
 
-function boundFromName(name: string, truth: boolean): Bound | undefined {
+function boundFromName(flag: Ref, name: string, truth: boolean): Bound | undefined {
   const by = stopReasonOfFlag(name, truth);
-  return by && { by };
+  return by === 'shutdown' ? { by, flag } : by && { by };
 }
 
 /** Matches, in this order, `this.retriesLeft`, `!signal.aborted`, `!config.isRetry` and `decide(error, attempt).retry`. */
 function propertyBound(condition: RetryCondition, { object, property }: Expression<'member'>): Bound | undefined {
   const { program, ref, truth, iteration } = condition;
   if (typeof property !== 'string' || isNeverAborted(ref.unit, object)) return undefined;
-  const bound = countdownBound(condition) ?? boundFromName(property, truth);
+  const bound = countdownBound(condition) ?? boundFromName(ref, property, truth);
   if (bound !== undefined) return bound;
   const isFlipped = nextCallFlipsFlag(program, ref, truth, iteration) || assignmentFlipsFlag(ref.unit, property, truth, iteration);
   return isFlipped ? ONE_RETRY : delegatedBound(condition, object);
@@ -224,7 +224,7 @@ function predicateBound(condition: RetryCondition): Bound | undefined {
       const atoms = calleeReturnValues(program, fn).flatMap((id) => atomsOf(fn.unit.facts, id, truth));
       return atoms.flatMap((atom) => boundOf(program, { unit: fn.unit, id: atom.value, frame }, atom.truth, iteration, depth + 1) ?? []);
     });
-  return returnedBound ?? delegatedBound(condition, ref.id) ?? boundFromName(ref.unit.callName(call), truth);
+  return returnedBound ?? delegatedBound(condition, ref.id) ?? boundFromName(ref, ref.unit.callName(call), truth);
 }
 
 /** Matches the result of `decide(error, attempt)` or `decide({ attempt })`. A callee that receives the counter may enforce a limit. */

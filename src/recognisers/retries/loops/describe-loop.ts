@@ -5,7 +5,7 @@ import type { CallRef, Frame, Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { loopbackFacts } from '../attempts/loopback.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
-import { attemptsOf } from '../policy/attempts.ts';
+import { attemptsOf, type FlagTest } from '../policy/attempts.ts';
 import { lifetimeOf } from '../policy/background.ts';
 import { attemptsFromCallers, delayFromCallers, purposeFromCallers } from '../policy/caller-settings.ts';
 import { rollbackFacts } from '../policy/conflicts.ts';
@@ -14,6 +14,7 @@ import { jitterEdit } from '../policy/jitter-edit.ts';
 import { unlessEndedByThrow } from '../policy/possible-bounds.ts';
 import { purposeOf } from '../policy/purpose.ts';
 import { errorsRetried } from '../policy/retried-errors.ts';
+import { flagsOutlastingRequest } from '../policy/waiting-requests.ts';
 import { mentionsAttempts } from './attempt-counters.ts';
 import { reopensAtOnce } from './lifelong.ts';
 import { triesEachCredential, type RetryLoop } from './recognise-loop.ts';
@@ -38,20 +39,24 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
   // The loop condition does not bound the paths that repeat a page or an item, or that skip the counter.
   const bypassingPaths =
     pagination?.failurePaths ?? (retry.sameItem ? paths.failurePaths : uncountedPaths(loop, paths.failurePaths, purpose));
-  const boundFor = (frame?: Frame): ReturnType<typeof attemptsOf> =>
+  const boundFor = (frame?: Frame, isNoLimit?: FlagTest): ReturnType<typeof attemptsOf> =>
     bypassingPaths.length > 0
-      ? attemptsOf(program, iteration, { unit, frame }, bypassingPaths)
-      : attemptsOf(program, iteration, { unit, frame }, paths.failurePaths, region);
+      ? attemptsOf(program, iteration, { unit, frame }, bypassingPaths, undefined, isNoLimit)
+      : attemptsOf(program, iteration, { unit, frame }, paths.failurePaths, region, isNoLimit);
   const delayFor = (frame?: Frame): DelayAndJitter => delayOf(program, iteration, { unit, frame }, paths.failurePaths);
 
+  const endsOnSuccess = paths.exitsOnSuccess || repeatsUntilFlagChanges(retry) || repeatsUntilAssigned(retry) || pagination !== undefined;
+  const ownBound = boundFor();
+  const mayHoldRequest = ownBound.by === 'shutdown' && endsOnSuccess && purpose !== 'connection';
+  const isNoLimit = mayHoldRequest ? flagsOutlastingRequest(program, { unit, function: loop.function }) : undefined;
+
   // A bound or delay that depends on a parameter is evaluated again with the arguments (the frame) of each caller.
-  const bound = boundFor();
-  const attempts = attemptsFromCallers(program, unit, loop.function, bound.attempts, (frame) => boundFor(frame).attempts);
+  const bound = isNoLimit === undefined ? ownBound : boundFor(undefined, isNoLimit);
+  const attempts = attemptsFromCallers(program, unit, loop.function, bound.attempts, (frame) => boundFor(frame, isNoLimit).attempts);
   const { delay, jitter } = delayFromCallers(program, unit, loop.function, delayFor(), delayFor);
 
   const isWorkflowStep = retriedCalls.some((call) => isWorkflowActivity(program, unit, call));
   const retries = errorsRetried(program, unit, paths.failurePaths);
-  const endsOnSuccess = paths.exitsOnSuccess || repeatsUntilFlagChanges(retry) || repeatsUntilAssigned(retry) || pagination !== undefined;
   return {
     location: locate(unit, region.headSpan),
     form: 'loop',

@@ -9,6 +9,8 @@ import type { Iteration } from '../iterations/iteration.ts';
 import { oppositePaths, takesBranch, type RetryPaths, type RetryScope } from './failure-paths.ts';
 import { whyPossiblyBounded } from './possible-bounds.ts';
 
+export type FlagTest = (flag: Ref) => boolean;
+
 interface AttemptLimit {
   readonly attempts: RetryConstruct['attempts'];
   /** The kind of bound; undefined if the retry is endless. */
@@ -17,15 +19,16 @@ interface AttemptLimit {
   readonly shutdown: boolean;
 }
 
-/** Pass `loop` if the head of that loop applies to the failure paths. */
+/** Pass `loop` if the head of that loop applies to the failure paths. A shutdown flag that `isNoLimit` accepts is left out. */
 export function attemptsOf(
   program: Program,
   iteration: Iteration,
   scope: RetryScope,
   failing: readonly Path[],
   loop?: LoopRegion,
+  isNoLimit?: FlagTest,
 ): AttemptLimit {
-  const allBounds = boundsPerPath({ program, iteration, scope, failing }, loop);
+  const allBounds = boundsPerPath({ program, iteration, scope, failing }, loop, isNoLimit);
   const shutdown = allBounds.flat().some(({ by }) => by === 'shutdown');
   // A shutdown test does not limit the number of failures, so it counts only if a path has no other bound.
   const perPath = allBounds.map((bounds) => bounds.filter(({ by }) => by !== 'shutdown'));
@@ -54,9 +57,10 @@ function limitOfBoundedPaths(perPath: readonly (readonly Bound[])[]): Omit<Attem
   return { attempts: { ...attempts, count: Math.max(...countsPerPath.map((counts) => Math.min(...counts))) }, by };
 }
 
-function boundsPerPath(retry: RetryPaths, loop: LoopRegion | undefined): readonly (readonly Bound[])[] {
+function boundsPerPath(retry: RetryPaths, loop: LoopRegion | undefined, isNoLimit?: FlagTest): readonly (readonly Bound[])[] {
+  const counts = (bound: Bound): boolean => bound.by !== 'shutdown' || isNoLimit?.(bound.flag) !== true;
   const inHead = loop === undefined ? [] : headBounds(retry.program, retry.iteration, retry.scope, loop);
-  const paths = retry.failing.map((path) => ({ path, bounds: [...inHead, ...pathBounds(retry, path)] }));
+  const paths = retry.failing.map((path) => ({ path, bounds: [...inHead, ...pathBounds(retry, path)].filter(counts) }));
   const hasBoundedPath = paths.some(({ bounds }) => bounds.length > 0);
   return paths.map(({ path, bounds }) => {
     const reason = bounds.length === 0 ? whyPossiblyBounded(retry, path, { loop, hasBoundedPath }) : undefined;

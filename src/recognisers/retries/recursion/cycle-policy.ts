@@ -2,7 +2,7 @@
 import { locate, type FileUnit } from '../../../link/ir/index.ts';
 import { argumentAt, type Frame, type Program } from '../../../link/values/index.ts';
 import { operationsOf } from '../loops/call-facts.ts';
-import { attemptsOf } from '../policy/attempts.ts';
+import { attemptsOf, type FlagTest } from '../policy/attempts.ts';
 import { delayOf, type DelayAndJitter, type Timer } from '../policy/delay.ts';
 import { cycleFrame, wrappedTimer } from './callback-runners.ts';
 import type { Cycle } from './cycles.ts';
@@ -13,8 +13,9 @@ export function cycleBound(
   program: Program,
   { unit, cycle, iteration, failurePaths }: RecursiveRetry,
   frame?: Frame,
+  isNoLimit?: FlagTest,
 ): ReturnType<typeof attemptsOf> {
-  return attemptsOf(program, iteration, { unit, frame: cycleFrame(program, unit, cycle, frame) }, failurePaths);
+  return attemptsOf(program, iteration, { unit, frame: cycleFrame(program, unit, cycle, frame) }, failurePaths, undefined, isNoLimit);
 }
 
 export function cycleDelay(program: Program, retry: RecursiveRetry, frame?: Frame): DelayAndJitter {
