@@ -34,10 +34,10 @@ export function followOutages(program: Program, path: readonly CallRef[], root: 
 }
 
 /** What happens when the last call of the path resolves with an error. Undefined if it may reject instead. */
-export function followErrorResult(program: Program, path: readonly CallRef[]): FailureFlow | undefined {
+export function followErrorResult(program: Program, path: readonly CallRef[], root?: FunctionId): FailureFlow | undefined {
   const last = path.at(-1);
   if (last === undefined || !resolvesWithError(program, last) || path.some(isMadeToReject)) return undefined;
-  const flow = followValue(program, path, promiseOf({ rejects: false, result: ERROR_RESULT }));
+  const flow = followValue(program, path, promiseOf({ rejects: false, result: ERROR_RESULT }), root);
   return path.some(readsMissingData) ? { ...flow, isComplete: false } : flow;
 }
 

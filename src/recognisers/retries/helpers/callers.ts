@@ -14,6 +14,7 @@ import { loopbackFacts } from '../attempts/loopback.ts';
 import { throwsOnBooleanQuery } from '../attempts/polling.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { effectsOfFunction, mergeTwoEffects, safeFailureFlag } from '../effects/effects.ts';
+import { helperNeedsException } from '../effects/returned-errors.ts';
 import { awaitedOrReturnedCalls } from '../loops/call-facts.ts';
 import { helperRetriesOnlySafeFailures } from '../options/error-filters.ts';
 import { downgradeStoreWrites } from '../options/retried-code.ts';
@@ -39,8 +40,9 @@ function describeHelperCall(program: Program, ref: CallRef, fn: FunctionValue, h
   if (purpose === undefined) return undefined;
 
   const name = factsOf(fn)?.name ?? 'the helper';
+  const needsException = helper.paths !== undefined && helperNeedsException(program, fn, helper.paths.failurePaths);
   const allEffects = callbacks
-    .map((callback) => effectsOfFunction(program, callback))
+    .map((callback) => effectsOfFunction(program, callback, needsException ? 'exception' : undefined))
     .reduce(mergeTwoEffects, { runs: [], runsKnown: callbacks.length > 0 });
   // A transaction helper rolls back the database writes of a failed attempt.
   const effects = TRANSACTION_HELPER.test(name) ? downgradeStoreWrites(allEffects) : allEffects;

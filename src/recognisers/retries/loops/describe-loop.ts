@@ -5,6 +5,7 @@ import type { CallRef, Frame, Program } from '../../../link/values/index.ts';
 import { reachOfCall } from '../../../models/calls/index.ts';
 import { loopbackFacts } from '../attempts/loopback.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
+import { needsException } from '../effects/returned-errors.ts';
 import { attemptsOf, type FlagTest } from '../policy/attempts.ts';
 import { lifetimeOf } from '../policy/background.ts';
 import { attemptsFromCallers, delayFromCallers, purposeFromCallers } from '../policy/caller-settings.ts';
@@ -73,7 +74,7 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
     ...(purpose === 'unknown' && !mentionsAttempts(retry) && { countsOthers: true }),
     lifetime: lifetimeOf(unit, loop.function, { purpose, shutdown: bound.shutdown, exitsOnSuccess: endsOnSuccess }),
     retries,
-    ...effectsOfAttempt(program, unit, retriedCalls, region.span),
+    ...effectsOfAttempt(program, unit, retriedCalls, region.span, needsException(paths.failurePaths)),
     ...retriedPlaces(
       program,
       retriedCalls.map((call) => ({ unit, call })),

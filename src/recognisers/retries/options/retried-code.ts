@@ -55,10 +55,19 @@ function operationEffects(program: Program, site: OptionSite): Effects {
     return withoutUnretriedWrites(program, site, effectsOfPluginClient(program, ref, operation.configures));
   }
   const callbacks = retriedCallbacks(program, site);
-  if (callbacks.length > 0) return mergeEffects(callbacks.map((fn) => effectsOfFunction(program, fn)));
+  const trigger = mayTestResult(program, ref) ? undefined : 'exception';
+  if (callbacks.length > 0) return mergeEffects(callbacks.map((fn) => effectsOfFunction(program, fn, trigger)));
   // `runs` locates the retried callback. Without one, or if the call returns a library object, its result does the retrying.
   const createsPolicyOrOperator = operation.runs === undefined || operation.returns !== undefined;
   return createsPolicyOrOperator ? (policyEffects(program, ref) ?? pipelineEffects(program, ref)) : UNKNOWN_EFFECTS;
+}
+
+/** `retry(save, { until: (row) => row !== null })`, or options that cannot be read. */
+function mayTestResult(program: Program, ref: CallRef): boolean {
+  return ref.call.arguments.some(({ value: id }) => {
+    const options = program.evaluate({ ...ref, id });
+    return options.is !== 'function' && options.is !== 'constant' && program.property(options, 'until').is !== 'undefined';
+  });
 }
 
 /** The function in `pRetry(fn)`, or the method under `@Retryable()`. */

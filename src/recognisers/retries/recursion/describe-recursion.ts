@@ -6,6 +6,7 @@ import type { Program } from '../../../link/values/index.ts';
 import { isWaitedFor } from '../../../models/calls/index.ts';
 import { isConnectFunction, isRestartFunction } from '../conditions/names.ts';
 import { effectsOfAttempt } from '../effects/effects.ts';
+import { needsException } from '../effects/returned-errors.ts';
 import { retriedPlaces } from '../loops/describe-loop.ts';
 import type { FlagTest } from '../policy/attempts.ts';
 import { attemptsFromCallers, delayFromCallers } from '../policy/caller-settings.ts';
@@ -77,7 +78,7 @@ export function describeRecursion(program: Program, retry: RecursiveRetry): Retr
     ...rollbackFacts(program, unit, failurePaths),
     lifetime: bound.shutdown || purpose === 'connection' ? 'process' : 'request',
     retries,
-    ...(mayResume ? { runs: [], runsKnown: false } : effectsOfAttempt(program, unit, retriedCalls, span)),
+    ...(mayResume ? { runs: [], runsKnown: false } : effectsOfAttempt(program, unit, retriedCalls, span, needsException(failurePaths))),
     ...retriedPlaces(
       program,
       retriedCalls.map((retried) => ({ unit, call: retried })),
