@@ -1,7 +1,7 @@
 /** Whether code can run in production. */
-import { contains, deadCodeSpans, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { contains, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import { importedExpression, type Program } from '../../link/values/index.ts';
+import { deadCodeSpans, importedExpression, type Program } from '../../link/values/index.ts';
 
 const deadSpansIn = defineQuery((program: Program, unit: FileUnit): readonly Span[] =>
   deadCodeSpans(unit, (ref) => importedExpression(program, ref)),

@@ -1,8 +1,8 @@
 /** Finds calls that only tests and developers run, which make no dependency of a deployed service. */
 import { forwardSlice } from '../../link/dataflow/index.ts';
-import { contains, deadCodeSpans, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
+import { contains, type CallEvent, type FileUnit, type Span } from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
-import type { Program } from '../../link/values/index.ts';
+import { deadCodeSpans, type Program } from '../../link/values/index.ts';
 import { isExportedOrStored } from '../deadlines/index.ts';
 
 const deadCodeIn = defineLocalQuery((unit: FileUnit): readonly Span[] => deadCodeSpans(unit));

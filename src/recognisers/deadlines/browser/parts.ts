@@ -5,10 +5,10 @@
 import { webFrameworks } from '../../../catalog/index.ts';
 import { callsTo } from '../../../link/callgraph/index.ts';
 import { COMPONENT_HOOK } from '../../../link/heuristics/index.ts';
-import { contains, deadCodeSpans, enclosing, functionName, locate, rootOf } from '../../../link/ir/index.ts';
+import { contains, enclosing, functionName, locate, rootOf } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, FunctionId, Span, Value, ValueId } from '../../../link/ir/index.ts';
 import type { Location } from '../../../link/program-facts.ts';
-import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { callees, deadCodeSpans, type CallRef, type Program } from '../../../link/values/index.ts';
 import { isSpanInFunction } from '../model/syntax.ts';
 import { wrappedCallsAt } from '../wrappers/wrapped-calls.ts';
 import { isBrowserRequest } from './requests.ts';

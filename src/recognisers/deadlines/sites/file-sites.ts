@@ -1,9 +1,9 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
 import { isPrinted } from '../../../catalog/index.ts';
-import { contains, deadCodeSpans, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { contains, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
 import { sitesAt, withLimitsAttributedTo } from '../../../link/query/index.ts';
-import { callees, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import { callees, deadCodeSpans, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';

@@ -2,9 +2,9 @@
 import type { BranchRegion, ValueId } from '../../extract/file-facts.ts';
 import { DEVELOPMENT_FLAG, LOCAL_RUNNER_VARIABLE, NODE_ENV_NAME } from '../heuristics/development-mode.ts';
 import { limits } from '../query/limits.ts';
-import type { Ref } from '../values/abstract.ts';
-import { isNegation } from './negation.ts';
-import type { FileUnit } from './unit.ts';
+import type { Ref } from './abstract.ts';
+import { isNegation } from '../ir/negation.ts';
+import type { FileUnit } from '../ir/unit.ts';
 
 const STAGES = new Map([
   ['production', true],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { deadCodeSpans } from '../../../src/link/ir/never-run.ts';
+import { deadCodeSpans } from '../../../src/link/values/never-run.ts';
 import { programOf } from '../../support/program.ts';
 
 /** Calls that are never made, by the names of what they call. */

@@ -1,9 +1,9 @@
 /** Finds code that never runs in production: it follows an unconditional exit, or is in a development-only branch. */
 import type { Block, Node, Span } from '../../extract/file-facts.ts';
 import { takenWhenDeployed, type ImportResolver } from './development.ts';
-import { alwaysLeaves } from './exits.ts';
-import { innerBlocks, isRegion } from './regions.ts';
-import type { FileUnit } from './unit.ts';
+import { alwaysLeaves } from '../ir/exits.ts';
+import { innerBlocks, isRegion } from '../ir/regions.ts';
+import type { FileUnit } from '../ir/unit.ts';
 
 /** The spans of dead code. Each node has its own span, because a function that is declared between two dead nodes may still be called. */
 export function deadCodeSpans(unit: FileUnit, resolve?: ImportResolver): readonly Span[] {
