@@ -1,20 +1,6 @@
 // Options that hold addresses, and the conditions under which they apply.
 import { heuristic } from './define.ts';
 
-/** The environment variable that names the deployment stage. */
-export const STAGE_VARIABLE = heuristic(
-  /^(?:(?:NODE|APP|DEPLOY|DEPLOYMENT|RUNTIME|SERVICE|VERCEL)_?ENV(?:IRONMENT)?|ENV|ENVIRONMENT|STAGE|MODE)$/i,
-  ['NODE_ENV'],
-  ['PORT'],
-);
-/** The production stage. */
-export const PRODUCTION_STAGE = heuristic(/^prod/i, ['production'], ['staging']);
-/** A call that reads a setting by its name. Express keeps `NODE_ENV` in `app.get('env')`. */
-export const STAGE_SETTING_GETTER = heuristic(
-  /(?:conf(?:ig\w*)?|settings|env|\bapp)\.get(?:OrThrow)?$/i,
-  ['config.get', 'this.configService.getOrThrow'],
-  ['req.get', 'searchParams.get'],
-);
 /** An option that may hold an address. */
 export const POSSIBLE_ADDRESS_OPTION = heuristic(/url|host|address|endpoint|node|broker|server|connection/i, ['brokers'], ['timeout']);
 /** A setting that turns certificate checks off on purpose. */
@@ -39,7 +25,7 @@ export const VERIFY_SWITCH = heuristic(
   ['verify', 'verify-full', 'trustAll'],
   ['verified', 'verifyEmail', 'restricted'],
 );
-/** True outside production. */
+/** A switch that is meant for a local run, whatever sets it. */
 export const NON_PRODUCTION_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
 /** The option that holds the host. */
 export const HOST_OPTION = heuristic(/^host(name)?$/, ['hostname'], ['port']);

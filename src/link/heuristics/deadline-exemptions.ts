@@ -18,5 +18,3 @@ export const CONNECTION_LIFECYCLE_METHOD = heuristic(
   ['get'],
 );
 export const DISCONNECT_METHOD = heuristic(/^(?:disconnect|destroy)$/, ['disconnect', 'destroy'], ['connect']);
-export const EMULATOR_NAME = heuristic(/emulator|localstack/i, ['LOCALSTACK_HOST', 'emulatorHost'], ['host']);
-export const DEVELOPMENT_STAGE = heuristic(/^(?:dev|development|local|localhost)$/i, ['dev', 'LOCAL'], ['production']);

@@ -13,6 +13,7 @@ export * from './clock-storage.ts';
 export * from './clock-watermarks.ts';
 export * from './deadline-exemptions.ts';
 export * from './deadline-names.ts';
+export * from './development-mode.ts';
 export * from './discovery.ts';
 export * from './entry-points.ts';
 export * from './environment-files.ts';

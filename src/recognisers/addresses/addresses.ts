@@ -3,9 +3,8 @@ import { callsTo } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { literalAt, locate, OBJECT, operands, type CallEvent, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
 import type { AddressLiteral } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/index.ts';
+import { inProduction, runsWhenDeployed, type Program } from '../../link/values/index.ts';
 import { classify, type ParsedAddress } from './classify.ts';
-import { inProduction, isOutsideProduction } from './environment.ts';
 import { isPayloadArgument, takesAddress, wrapperAddressArguments } from './wrapper-arguments.ts';
 
 export function addressesOf(program: Program, unit: FileUnit): readonly AddressLiteral[] {
@@ -57,23 +56,30 @@ export function remoteCallLiterals(program: Program, unit: FileUnit): ReadonlyMa
   for (const call of callsTo(program, unit, 'operation')) {
     if (!takesAddress(program, { unit, call })) continue;
     for (const [index, { value }] of call.arguments.entries())
-      recordLiterals(unit, value, { ...useAt(unit, call), isPayload: isPayloadArgument(program, { unit, call }, index) }, found);
+      recordLiterals(
+        program,
+        unit,
+        value,
+        { ...useAt(program, unit, call), isPayload: isPayloadArgument(program, { unit, call }, index) },
+        found,
+      );
   }
   for (const call of callsTo(program, unit, 'function')) {
-    for (const value of wrapperAddressArguments(program, { unit, call })) recordLiterals(unit, value, useAt(unit, call), found);
+    for (const value of wrapperAddressArguments(program, { unit, call }))
+      recordLiterals(program, unit, value, useAt(program, unit, call), found);
   }
   return found;
 }
 
-const useAt = (unit: FileUnit, call: CallEvent): Use =>
-  isOutsideProduction(unit, call) ? { ...fallbackUse, development: true } : directUse;
+const useAt = (program: Program, unit: FileUnit, call: CallEvent): Use =>
+  runsWhenDeployed(program, unit, call) ? directUse : { ...fallbackUse, development: true };
 
 /** Adds the literals that flow into an argument. A property of their use holds only if it holds on every path. */
-function recordLiterals(unit: FileUnit, argument: ValueId, start: Use, found: Map<ValueId, Use>): void {
+function recordLiterals(program: Program, unit: FileUnit, argument: ValueId, start: Use, found: Map<ValueId, Use>): void {
   const { visited } = search<ValueWithUse>([{ id: argument, use: start }], {
     key: ({ id, use }) => [id, use.fallback, use.development].join(),
     next: ({ id, use }) =>
-      nextValues(unit, id).map((next) => ({
+      nextValues(program, unit, id).map((next) => ({
         id: next.id,
         use: { ...use, fallback: use.fallback || next.use.fallback, development: use.development || next.use.development },
       })),
@@ -95,12 +101,12 @@ interface ValueWithUse {
   readonly use: Use;
 }
 
-function nextValues(unit: FileUnit, id: ValueId): readonly ValueWithUse[] {
+function nextValues(program: Program, unit: FileUnit, id: ValueId): readonly ValueWithUse[] {
   const value = unit.value(id);
   if (value === undefined) return [];
   switch (value.kind) {
     case 'choice':
-      return choiceAlternatives(unit, value);
+      return choiceAlternatives(program, unit, value);
     case 'default':
       return [
         { id: value.value, use: directUse },
@@ -120,11 +126,11 @@ function withUse(ids: readonly ValueId[], use: Use): readonly ValueWithUse[] {
 }
 
 /** The alternatives of a choice, which count as fallbacks. If the test checks for production, the production arm is not a fallback. */
-function choiceAlternatives(unit: FileUnit, value: Extract<Value, { kind: 'choice' }>): readonly ValueWithUse[] {
+function choiceAlternatives(program: Program, unit: FileUnit, value: Extract<Value, { kind: 'choice' }>): readonly ValueWithUse[] {
   const [first] = value.options;
   // In `'10.0.0.1' || process.env.HOST` the variable is never read.
   if ((value.operator === '||' || value.operator === '??') && literalAt(unit, first)) return withUse([first], directUse);
-  const truth = value.test === undefined ? undefined : inProduction(unit, value.test);
+  const truth = value.test === undefined ? undefined : inProduction(program, unit, value.test);
   if (truth === undefined) return withUse(value.options, fallbackUse);
   return value.options.map((id, index) => ({ id, use: (index === 0) === truth ? directUse : { ...fallbackUse, development: true } }));
 }

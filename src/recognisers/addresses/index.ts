@@ -1,5 +1,4 @@
 /** The exports that other recognisers may use. */
 export { remoteCallLiterals } from './addresses.ts';
 export { hostScope } from './classify.ts';
-export { inProduction, isOutsideProduction } from './environment.ts';
 export { callsOwnServer } from './own-server.ts';

@@ -3,9 +3,9 @@ import { groupBy } from '../../base/group-by.ts';
 import { callersByName, callersOf, functionOf } from '../../link/callgraph/index.ts';
 import { contains, locate } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import type { Program } from '../../link/values/index.ts';
+import { runsWhenDeployed, type Program } from '../../link/values/index.ts';
 import { triggersOf } from '../../models/start-up/index.ts';
-import { runsWhenDeployed, quoted, type Host, type ServedCode, at } from '../served/index.ts';
+import { quoted, type Host, type ServedCode, at } from '../served/index.ts';
 import type { Part } from './row.ts';
 
 const MAX_CALLERS = 3;

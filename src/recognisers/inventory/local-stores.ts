@@ -14,8 +14,16 @@ import {
   usesIn,
 } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
-import { callees, optionAt, possibleValuesOf, variableNamesOf, type Abstract, type Program } from '../../link/values/index.ts';
-import { runsWhenDeployed, quoted, type ServedCode, at } from '../served/index.ts';
+import {
+  callees,
+  optionAt,
+  possibleValuesOf,
+  runsWhenDeployed,
+  variableNamesOf,
+  type Abstract,
+  type Program,
+} from '../../link/values/index.ts';
+import { quoted, type ServedCode, at } from '../served/index.ts';
 import type { Row } from './row.ts';
 
 export function localStoresIn(program: Program, unit: FileUnit, code: ServedCode): readonly Row[] {

@@ -4,14 +4,13 @@ import { factsOf, functionOf, type FunctionRef } from '../../link/callgraph/inde
 import { search } from '../../link/dataflow/index.ts';
 import { functionAndParents, type CallEvent, type FileUnit, type FunctionFacts, type FunctionId } from '../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery } from '../../link/query/index.ts';
-import { projectCallees, type CallRef, type Program } from '../../link/values/index.ts';
+import { projectCallees, runsWhenDeployed, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow, registersCallback } from '../../models/calls/index.ts';
 import { entriesIn, middlewareOf, type Entry } from '../../models/entries/index.ts';
 import { mayBeStartUpRoot, triggersOf } from '../../models/start-up/index.ts';
 import { mayRun } from '../../models/summaries/index.ts';
 import { pollerEntriesIn } from '../background/index.ts';
 import { workersIn } from '../messaging/index.ts';
-import { runsWhenDeployed } from './deployed.ts';
 import { asMounted } from '../../models/routes/index.ts';
 import { functionShown } from './names.ts';
 import { stepsOf, type Step } from './steps.ts';

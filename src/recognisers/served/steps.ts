@@ -1,10 +1,9 @@
 /** The side effects that a function leads to, each with the function's own call. */
 import { enclosingCallbackCalls, locate, type CallEvent, type FileUnit } from '../../link/ir/index.ts';
 import type { Location } from '../../link/program-facts.ts';
-import { mayRunInFrame, type CallRef, type Program } from '../../link/values/index.ts';
+import { mayRunInFrame, runsWhenDeployed, type CallRef, type Program } from '../../link/values/index.ts';
 import { isNamedAsRead, isWrite, knownEffectsOfCalls, pathOf } from '../../models/side-effects/index.ts';
 import type { ReachedEffect, SideEffect } from '../../models/side-effects/index.ts';
-import { runsWhenDeployed } from './deployed.ts';
 
 /** Enough for a service, a repository and its base class. Five takes twice as long. */
 const MAX_HOPS = 3;

@@ -5,8 +5,8 @@ import { HOST_OPTION, INSECURE_OPT_IN, NON_PRODUCTION_FLAG, VERIFY_SWITCH } from
 import { EXPRESSION, guardsOfExpression, locate, operands, usesOf } from '../../link/ir/index.ts';
 import type { FileUnit, ObjectLiteral, Span, ValueId } from '../../link/ir/index.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
-import { namesInExpression, stringsIn, textOf, valueName, type Program } from '../../link/values/index.ts';
-import { hostScope, inProduction } from '../addresses/index.ts';
+import { inProduction, namesInExpression, stringsIn, textOf, valueName, type Program } from '../../link/values/index.ts';
+import { hostScope } from '../addresses/index.ts';
 import { onlyInspectsCertificate } from './inspection.ts';
 
 const contains = (outer: Span | undefined, inner: Span): boolean => outer !== undefined && outer[0] <= inner[0] && inner[1] <= outer[1];
@@ -19,13 +19,13 @@ export function unverifiedIn(program: Program, unit: FileUnit): readonly Transpo
     if (value === undefined || typeof key !== 'string') return;
     if (value.kind !== 'constant') {
       const isDynamic = value.kind !== 'undefined' && value.kind !== 'object' && transport.verifyOptions.has(key);
-      if (isDynamic) sites.push({ kind: 'unverified', location: locate(unit, span), setting: key, when: whenFalse(unit, id) });
+      if (isDynamic) sites.push({ kind: 'unverified', location: locate(unit, span), setting: key, when: whenFalse(program, unit, id) });
       return;
     }
     const isOff =
       key === transport.verifyVariable ? String(value.value) === '0' : value.value === false && transport.verifyOptions.has(key);
     if (!isOff) return;
-    const when = options !== undefined && onlyInspectsCertificate(program, unit, options) ? 'inspection' : conditionAt(unit, span);
+    const when = options !== undefined && onlyInspectsCertificate(program, unit, options) ? 'inspection' : conditionAt(program, unit, span);
     sites.push({ kind: 'unverified', location: locate(unit, span), setting: key, when });
   };
   for (const object of unit.index.objects) {
@@ -41,8 +41,8 @@ export function unverifiedIn(program: Program, unit: FileUnit): readonly Transpo
 }
 
 /** `rejectUnauthorized: isProduction`, `rejectUnauthorized: settings.verify`. */
-function whenFalse(unit: FileUnit, id: ValueId | undefined): 'development' | 'opt-in' {
-  return id !== undefined && inProduction(unit, id) === true ? 'development' : 'opt-in';
+function whenFalse(program: Program, unit: FileUnit, id: ValueId | undefined): 'development' | 'opt-in' {
+  return id !== undefined && inProduction(program, unit, id) === true ? 'development' : 'opt-in';
 }
 
 /** `new https.Agent({ requestCert: true })`, `new Pool({ ssl: { requestCert: true } })`. */
@@ -74,17 +74,17 @@ function unverifiedUrlsIn(program: Program, unit: FileUnit): readonly TransportS
         .get(id)
         ?.some(({ as }) => as !== 'argument') === true;
     if (host === undefined && !isAppended) return [];
-    const when = host !== undefined && hostScope(host) === 'local' ? 'local' : conditionAt(unit, value.span);
+    const when = host !== undefined && hostScope(host) === 'local' ? 'local' : conditionAt(program, unit, value.span);
     const verified = transport.unverifiedParameters.get(setting);
     return [{ kind: 'unverified', location: locate(unit, value.span), setting, when, verified }];
   });
 }
 
-function conditionAt(unit: FileUnit, span: Span): Extract<TransportSite, { kind: 'unverified' }>['when'] {
+function conditionAt(program: Program, unit: FileUnit, span: Span): Extract<TransportSite, { kind: 'unverified' }>['when'] {
   for (const { test, wanted } of guardsOfExpression(unit, span)) {
-    if (inProduction(unit, test) === !wanted || (wanted && NON_PRODUCTION_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '')))
-      return 'development';
-    if (testsSetting(unit, test)) return 'opt-in';
+    if (inProduction(program, unit, test) === !wanted) return 'development';
+    const isLocalSwitch = wanted && NON_PRODUCTION_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '');
+    if (isLocalSwitch || testsSetting(unit, test)) return 'opt-in';
   }
   const around = unit.index.objects.filter(({ id }) => contains(unit.value(id)?.span, span));
   const isLocal = around

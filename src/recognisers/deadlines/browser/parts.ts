@@ -19,19 +19,19 @@ import { DOM_GLOBALS } from './server-evidence.ts';
 export function browserParts(program: Program, unit: FileUnit): readonly Location[] {
   const calls = new Set([...callsTo(program, unit, 'operation'), ...callsTo(program, unit, 'function')]);
   const requests = [...calls].filter((call) => leadsToBrowserRequest(program, { unit, call })).map(({ span }) => span);
-  return outermost([...nonServerSpansIn(unit), ...requests]).map((span) => locate(unit, span));
+  return outermost([...nonServerSpansIn(program, unit), ...requests]).map((span) => locate(unit, span));
 }
 
-/** The browser-only and dead code that can be found without looking at other files. */
-export function nonServerSpansIn(unit: FileUnit): readonly Span[] {
+/** Dead code, and the browser-only code that can be found without looking at other files. */
+export function nonServerSpansIn(program: Program, unit: FileUnit): readonly Span[] {
   const components = hasUiComponents(unit) ? unit.facts.functions.filter((fn) => isClientComponent(unit, fn)).map(({ span }) => span) : [];
-  const deadCode = deadCodeSpans(unit);
+  const deadCode = deadCodeSpans(program, unit);
   return [...deadCode, ...components, ...functionsNeedingDom(unit), ...clientLoaders(unit), ...browserPartsOfRoute(unit)];
 }
 
 /** Whether the offset is in the dead code among those spans. */
-export function isDeadCodeAt(unit: FileUnit, offset: number): boolean {
-  return deadCodeSpans(unit).some(([start, end]) => start <= offset && offset < end);
+export function isDeadCodeAt(program: Program, unit: FileUnit, offset: number): boolean {
+  return deadCodeSpans(program, unit).some(([start, end]) => start <= offset && offset < end);
 }
 
 /** `export function clientLoader() { … }` in React Router. */

@@ -2,10 +2,17 @@
  * Recognises a client that replaces the production client during development:
  * `isLocal ? new S3Client({ endpoint: 'http://localhost:4566' }) : new S3Client({})`. Only the production client is reported.
  */
-import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { DEVELOPMENT_STAGE, EMULATOR_NAME } from '../../../link/heuristics/index.ts';
-import { atomsOf, enclosing, literalProperties, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
-import { callees, knownPrefix, possibleValuesOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { EMULATOR_NAME } from '../../../link/heuristics/index.ts';
+import { literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import {
+  callees,
+  knownPrefix,
+  possibleValuesOf,
+  runsWhenDeployed,
+  type Abstract,
+  type CallRef,
+  type Program,
+} from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import type { ClientUse } from '../clients/uses.ts';
 import { clientOf, type Client } from '../model/client.ts';
@@ -28,7 +35,7 @@ const LOCAL_ADDRESS = /^(?:[a-z][a-z+]{0,20}:\/\/)?(?:localhost|127\.0\.0\.1|0\.
 
 /** Where a client connects to, judging by the conditions around its construction and by its arguments and options. */
 function localityOf(program: Program, { unit, call, frame }: CallRef): 'local' | 'local-by-default' | 'remote' {
-  if (isInDevelopmentBranch(unit, call)) return 'local';
+  if (!runsWhenDeployed(program, unit, call)) return 'local';
   const settings = call.arguments.flatMap(({ value: id }) =>
     unit.value(id)?.kind === 'object' ? literalProperties(unit, id).map(({ value }) => value) : [id],
   );
@@ -37,34 +44,6 @@ function localityOf(program: Program, { unit, call, frame }: CallRef): 'local' |
   const possibleValues = settings.map((id) => possibleValuesOf(program.evaluate({ unit, id, frame })));
   if (possibleValues.some((values) => values.every(isLocal))) return 'local';
   return possibleValues.some((values) => values.some(isLocal)) ? 'local-by-default' : 'remote';
-}
-
-function isInDevelopmentBranch(unit: FileUnit, call: CallEvent): boolean {
-  const conditions = enclosing(unit, call).flatMap(({ region, block }) =>
-    region.kind === 'branch' ? atomsOf(unit.facts, region.test, block === region.then) : [],
-  );
-  return conditions.some(({ value, truth }) => impliesDevelopment(unit, value, truth));
-}
-
-/** `STAGE === 'DEV'` or `process.env.LOCALSTACK_HOST` when `truth` is true; `STAGE !== 'DEV'` when it is false. */
-function impliesDevelopment(unit: FileUnit, test: ValueId, truth: boolean): boolean {
-  const equality = truth ? /^===?$/ : /^!==?$/;
-  return flowsFrom(unit, test, {
-    edges: truth ? ['choice', 'variable'] : ['variable'],
-    // `isLocal || other` can hold in production, and so can a reassigned variable.
-    barrier: (value) =>
-      (value.kind === 'choice' && value.operator !== '&&') ||
-      (value.kind === 'variable' && unit.binding(value.binding)?.writes.length !== 1),
-    matches: (value, id) => {
-      if (value.kind === 'binary')
-        return equality.test(value.operator) && (isDevelopmentStage(unit.value(value.left)) || isDevelopmentStage(unit.value(value.right)));
-      return truth && value.kind === 'member' && namesEmulator(unit, id);
-    },
-  }).found;
-}
-
-function isDevelopmentStage(value: Value | undefined): boolean {
-  return value?.kind === 'constant' && typeof value.value === 'string' && DEVELOPMENT_STAGE.test(value.value);
 }
 
 /** `this.emulatorHost`, `emulatorHost`. */

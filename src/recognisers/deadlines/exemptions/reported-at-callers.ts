@@ -33,5 +33,7 @@ export function isReportedAtCallers(program: Program, { unit, call }: CallRef, c
 }
 
 function isJudged(program: Program, caller: CallRef): boolean {
-  return !nonServerSpansIn(caller.unit).some((span) => contains(span, caller.call.span)) && !leadsToBrowserRequest(program, caller);
+  return (
+    !nonServerSpansIn(program, caller.unit).some((span) => contains(span, caller.call.span)) && !leadsToBrowserRequest(program, caller)
+  );
 }

@@ -1,9 +1,9 @@
 /** The entry point: collects the deadline sites and the ineffective timeout options of one file. */
 import { isPrinted } from '../../../catalog/index.ts';
-import { contains, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { DeadlineSite, ImplicitRetry, IneffectiveOption } from '../../../link/program-facts.ts';
 import { sitesAt, withLimitsAttributedTo } from '../../../link/query/index.ts';
-import { callees, deadCodeSpans, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import { callees, runsWhenDeployed, type Callee, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { withNeighbouringDurations } from '../advice/neighbouring-duration.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
 import { withWrittenDuration } from '../advice/written-duration.ts';
@@ -68,7 +68,7 @@ export function deadlinesOf(program: Program, unit: FileUnit, retryAt: RetryLook
     }
   }
   const advised = withNeighbouringDurations(program, unit, librarySites);
-  deadlines.push(...mergeAlternativeClients(unit, advised), ...moduleImportSites(program, unit, resendingOf));
+  deadlines.push(...mergeAlternativeClients(program, unit, advised), ...moduleImportSites(program, unit, resendingOf));
   return {
     deadlines: adjustForRuntime(program, unit, deadlines).map((site) => ({ ...site, remedy: withPrintedNotes(site.remedy) })),
     ineffective: ineffective.map(withPrintedNotes),
@@ -130,7 +130,7 @@ function factoryParameterSites(program: Program, ref: CallRef, retryAt: RetryLoo
 }
 
 /** `url ? new Redis(url) : new Redis({ host })` is one client, so it gets one site with the other branch as a related location. */
-function mergeAlternativeClients(unit: FileUnit, sites: ReadonlyMap<CallEvent, DeadlineSite>): readonly DeadlineSite[] {
+function mergeAlternativeClients(program: Program, unit: FileUnit, sites: ReadonlyMap<CallEvent, DeadlineSite>): readonly DeadlineSite[] {
   if (sites.size < 2) return [...sites.values()];
   const merged = new Map(sites);
   for (const value of unit.facts.values) {
@@ -142,8 +142,7 @@ function mergeAlternativeClients(unit: FileUnit, sites: ReadonlyMap<CallEvent, D
     });
     if (withoutTimeout.length < 2) continue;
     // A site in a development-only branch is dropped later, so it cannot stand for the others.
-    const dead = deadCodeSpans(unit);
-    const [first, ...others] = withoutTimeout.filter(({ call }) => !dead.some((span) => contains(span, call.span)));
+    const [first, ...others] = withoutTimeout.filter(({ call }) => runsWhenDeployed(program, unit, call));
     const sameLibrary = others.filter(({ call, site }) => call !== first?.call && site.library.id === first?.site.library.id);
     if (first === undefined || sameLibrary.length === 0) continue;
     const related = sameLibrary.map(({ site }) => ({ location: site.location, message: 'also created here without a timeout' }));

@@ -1,6 +1,6 @@
 /** The shape of a delay that an operator selects: `test ? a : b`, `a ?? b`, `a || b`, `a && b`. */
 import { RESPONSE_STATUS_FIELD } from '../../../link/heuristics/index.ts';
-import { possibleValuesOf, truthOf, type Ref } from '../../../link/values/index.ts';
+import { inProduction, possibleValuesOf, truthOf, type Ref } from '../../../link/values/index.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import type { Expression } from '../conditions/expressions.ts';
@@ -36,8 +36,8 @@ function fallbackShape(preferred: Shape, fallback: Shape): Shape {
 
 function ternaryShape(context: ShapeContext, test: Ref, whenTrue: Shape, whenFalse: Shape): Shape {
   const arms = [whenTrue, whenFalse];
-  const inProduction = truthInProduction(context, test);
-  if (inProduction !== undefined) return inProduction ? whenTrue : whenFalse;
+  const whenDeployed = inProduction(context.program, test.unit, test.id);
+  if (whenDeployed !== undefined) return whenDeployed ? whenTrue : whenFalse;
   if (dependsOnIteration(context, test)) {
     return steppedShape({ ...test, shapeOf: context.shapeOf }, [
       { shape: whenTrue, guards: [{ test: test.id, wanted: true }] },
@@ -89,12 +89,6 @@ export function stringComparison(ref: Ref): { readonly subject: Ref; readonly te
   const right = ref.unit.value(test.right);
   if (right?.kind !== 'constant' || typeof right.value !== 'string') return undefined;
   return { subject: { ...ref, id: test.left }, text: right.value, negated: test.operator.startsWith('!') };
-}
-
-/** `process.env.NODE_ENV === 'test'` is false in production. Returns undefined for any other condition. */
-function truthInProduction({ program }: ShapeContext, test: Ref): boolean | undefined {
-  const comparison = stringComparison(test);
-  return comparison?.text === 'test' && program.evaluate(comparison.subject).is === 'environment' ? comparison.negated : undefined;
 }
 
 /** `response.status === 429` */
