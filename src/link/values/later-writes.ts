@@ -1,53 +1,158 @@
-/** Finds the code that may write a member after its owner is initialised. */
+/** Finds the code that may write a member after its owner is initialised. The evaluator sees only the simplest of these writes. */
+import type { ValueId } from '../../extract/file-facts.ts';
+import { literalProperties } from '../ir/literals.ts';
+import { rootOf } from '../ir/operands.ts';
+import { contains } from '../ir/span.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineIndex } from '../query/kept-index.ts';
-import { defineLocalQuery } from '../query/query.ts';
-import { possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
+import { choose, possibleValuesOf, sameAbstract, unknown, type Abstract, type InstanceValue, type Ref } from './abstract.ts';
+import { projectCallees } from './callee.ts';
+import { isInfinite } from './infinite.ts';
 import { lineage } from './inheritance.ts';
+import { instanceOf } from './instances.ts';
 import { filesMentioning, unitsOf } from './mentions.ts';
+import { moduleBaseName } from './name.ts';
 import type { Program } from './program.ts';
+import { ANY_MEMBER, importedWordOf, isEasyToResolve, writePlacesIn, type WritePlace } from './write-index.ts';
 
-/** Whether any code assigns the member after its owner is initialised. */
-export function isReassigned(program: Program, reader: FileUnit, owner: Abstract, name: string): boolean {
-  if (owner.is !== 'object' && owner.is !== 'instance' && owner.is !== 'class') return false;
-  const home = 'ref' in owner ? owner.ref.unit : owner.unit;
-  const assignsIn = (unit: FileUnit): boolean =>
-    (assignmentsIn(unit).get(name) ?? []).some(
-      ({ object, isTopLevel }) =>
-        !(isTopLevel && unit === home && owner.is === 'object') &&
-        possibleValuesOf(program.evaluate(object)).some((target) => mayBeSame(program, owner, target)),
-    );
-  return assignsIn(reader) || assignsIn(home) || unitsAssigning(program, name).some(assignsIn);
+type Owner = { readonly is: 'object'; readonly ref: Ref } | Extract<Abstract, { is: 'instance' | 'class' }>;
+
+interface LaterWrite {
+  readonly owner: Owner;
+  readonly value: Abstract;
+  /** An assignment at the top level of an object's own file, which has run before anything reads the member. */
+  readonly isSetUp: boolean;
 }
 
-const unitsAssigning = defineIndex((program: Program, name: string): readonly FileUnit[] =>
-  unitsOf(program, filesMentioning(program, name)).filter((unit) => assignmentsIn(unit).has(name)),
+const WRITTEN_ELSEWHERE = unknown('it is assigned elsewhere');
+
+/** The writes to the member that `read` reads: assignments, merges, helpers that are given the owner, subclasses and decorators. */
+export function laterWritesTo(program: Program, read: Ref): readonly LaterWrite[] {
+  const member = read.unit.value(read.id);
+  if (member?.kind !== 'member') return [];
+  return ownersIn(program.evaluate({ ...read, id: member.object })).flatMap((owner) =>
+    namesRead(owner, member.property).flatMap((name) => writesTo(program, read, owner, name)),
+  );
+}
+
+/** `urls[kind]` may read any member. */
+function namesRead(owner: Owner, property: string | ValueId): readonly string[] {
+  if (typeof property === 'string') return [property];
+  return owner.is === 'object' ? literalProperties(owner.ref.unit, owner.ref.id).map(({ key }) => key) : [];
+}
+
+function writesTo(program: Program, read: Ref, owner: Owner, name: string): readonly LaterWrite[] {
+  const writes = placesFor(program, read, owner, name).flatMap(([unit, place]): readonly LaterWrite[] => {
+    if (!isAimedAt(program, unit, place, owner)) return [];
+    const isSetUp = place.by === 'assignment' && place.isTopLevel && owner.is === 'object' && unit === owner.ref.unit;
+    return valuesWritten(program, unit, place, name).map((value) => ({ owner, value, isSetUp }));
+  });
+  return isDecorated(owner, name) ? [...writes, { owner, value: WRITTEN_ELSEWHERE, isSetUp: false }] : writes;
+}
+
+/** A member that turns a limit off, as in `{ timeoutMs: 0 }`, is certain only if nothing replaces it. Asking for all costs too much. */
+export function withLaterWrites(program: Program, read: Ref, held: Abstract): Abstract {
+  const isOff = (held.is === 'constant' && held.value === 0) || isInfinite(held);
+  const isReplaced = isOff && laterWritesTo(program, read).some(({ value, isSetUp }) => !isSetUp && !sameAbstract(value, held));
+  return isReplaced ? choose([held, WRITTEN_ELSEWHERE]) : held;
+}
+
+/** The objects, instances and classes that a value may be, or is merged from. */
+export function ownersIn(value: Abstract): readonly Owner[] {
+  return possibleValuesOf(value).flatMap((one): readonly Owner[] => {
+    if (one.is === 'merged') return one.parts.flatMap(ownersIn);
+    if (one.is === 'object') return [{ is: 'object', ref: one.ref }];
+    return one.is === 'instance' || one.is === 'class' ? [one] : [];
+  });
+}
+
+/** Searches the reader's file and the owner's in full, and other files for the member's name and the words that import the owner. */
+function placesFor(program: Program, read: Ref, owner: Owner, name: string): readonly (readonly [FileUnit, WritePlace])[] {
+  const origins = originsOf(owner);
+  const near = new Set([read.unit, ...origins.map(({ unit }) => unit)]);
+  const words = new Set([name, importedWordOf(read.unit, read.id) ?? name, ...origins.flatMap(wordsImporting)]);
+  const placesUnder = (word: string, unit: FileUnit): readonly (readonly [FileUnit, WritePlace])[] =>
+    (writePlacesIn(unit).get(word) ?? []).filter((place) => (place.name ?? name) === name).map((place) => [unit, place]);
+  return [
+    ...[...near].flatMap((unit) => [name, ANY_MEMBER].flatMap((word) => placesUnder(word, unit))),
+    ...[...words].flatMap((word) => unitsWriting(program, word).flatMap((unit) => (near.has(unit) ? [] : placesUnder(word, unit)))),
+  ];
+}
+
+const unitsWriting = defineIndex((program: Program, word: string): readonly FileUnit[] =>
+  unitsOf(program, filesMentioning(program, word)).filter((unit) => writePlacesIn(unit).has(word)),
 );
 
-interface Assignment {
-  readonly object: Ref;
-  readonly isTopLevel: boolean;
+/** The object literal, or the class and the `new` call. */
+function originsOf(owner: Owner): readonly Ref[] {
+  if (owner.is === 'object') return [owner.ref];
+  const declared = owner.unit.class(owner.class)?.value;
+  const creation = owner.is === 'instance' ? owner.creation : undefined;
+  return [
+    ...(declared === undefined ? [] : [{ unit: owner.unit, id: declared }]),
+    ...(creation === undefined ? [] : [{ unit: creation.unit, id: creation.call.result }]),
+  ];
 }
 
-/** A file's property assignments by property name, excluding a constructor's assignments to `this`. */
-const assignmentsIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly Assignment[]> => {
-  const byName = new Map<string, Assignment[]>();
-  for (const [id, writes] of unit.index.memberWrites) {
-    for (const { property, function: writer } of writes) {
-      const kind = unit.function(writer)?.kind;
-      if (typeof property !== 'string' || (kind === 'constructor' && unit.value(id)?.kind === 'this')) continue;
-      const assignments = byName.get(property) ?? [];
-      assignments.push({ object: { unit, id }, isTopLevel: kind === 'module' });
-      byName.set(property, assignments);
-    }
-  }
-  return byName;
-});
+/** The exports that contain the expression, and the name of their file. */
+function wordsImporting({ unit, id }: Ref): readonly string[] {
+  const span = unit.value(id)?.span;
+  return unit.facts.exports.flatMap((one) => {
+    const exported = 'value' in one ? unit.value(one.value) : undefined;
+    if (span === undefined || exported === undefined || !contains(exported.span, span)) return [];
+    return [moduleBaseName(unit.path), ...(one.kind === 'value' && one.name !== 'default' ? [one.name] : [])];
+  });
+}
 
-function mayBeSame(program: Program, a: Abstract, b: Abstract): boolean {
-  if (a.is === 'object' && b.is === 'object') return a.ref.unit === b.ref.unit && a.ref.id === b.ref.id;
-  if (a.is === 'class' && b.is === 'class') return a.unit === b.unit && a.class === b.class;
-  if (a.is !== 'instance' || b.is !== 'instance') return false;
-  const classes = new Set([...lineage(program, a)].map(([, facts]) => facts));
-  return [...lineage(program, b)].some(([, facts]) => classes.has(facts));
+function isAimedAt(program: Program, unit: FileUnit, place: WritePlace, owner: Owner): boolean {
+  const hasComputedKey = place.by === 'assignment' && place.name === undefined;
+  if (hasComputedKey && !isEasyToResolve(unit, place.target)) return false;
+  return possibleValuesOf(program.evaluate({ unit, id: place.target })).some((target) => {
+    if (place.by !== 'override') return mayBeSame(program, owner, target);
+    if (owner.is !== 'instance' || target.is !== 'class') return false;
+    // What `new Base()` makes is no instance of a subclass.
+    const isExact = owner.creation?.call.construct === true && owner.creation.unit.callee(owner.creation.call)?.kind !== 'super';
+    const isOwnClass = target.unit === owner.unit && target.class === owner.class;
+    return !isExact && !isOwnClass && inherits(program, instanceOf(program, target.unit, target.class), owner);
+  });
+}
+
+function mayBeSame(program: Program, a: Owner, b: Abstract | undefined): boolean {
+  // `Object.assign` returns its first argument.
+  if (b?.is === 'merged') return mayBeSame(program, a, b.parts[0]);
+  if (a.is === 'object' && b?.is === 'object') return a.ref.unit === b.ref.unit && a.ref.id === b.ref.id;
+  if (a.is === 'class' && b?.is === 'class') return a.unit === b.unit && a.class === b.class;
+  return a.is === 'instance' && b?.is === 'instance' && (inherits(program, a, b) || inherits(program, b, a));
+}
+
+function inherits(program: Program, instance: InstanceValue, parent: InstanceValue): boolean {
+  return [...lineage(program, instance)].some(([at]) => at.unit === parent.unit && at.class === parent.class);
+}
+
+function valuesWritten(program: Program, unit: FileUnit, place: WritePlace, name: string): readonly Abstract[] {
+  if (place.by === 'call') {
+    const isWritten = projectCallees(program, { unit, call: place.call }).some((fn) =>
+      writesThrough(fn.unit, fn.unit.function(fn.function)?.parameters[place.position]?.value, name),
+    );
+    return isWritten ? [WRITTEN_ELSEWHERE] : [];
+  }
+  if (place.by !== 'merge') return [place.value === undefined ? WRITTEN_ELSEWHERE : program.evaluate({ unit, id: place.value })];
+  return place.sources.map((id) => program.property(program.evaluate({ unit, id }), name)).filter(({ is }) => is !== 'undefined');
+}
+
+/** Whether a function writes the member `name` of its parameter, or something inside that member. */
+function writesThrough(unit: FileUnit, parameter: ValueId | undefined, name: string): boolean {
+  const isInside = ({ target, name: written = name }: WritePlace): boolean => {
+    let [object, key] = [target, written];
+    for (let step = unit.value(object); step?.kind === 'member'; step = unit.value(object))
+      [object, key] = [step.object, typeof step.property === 'string' ? step.property : name];
+    return key === name && rootOf(unit.facts, object, ['default', 'choice']) === parameter;
+  };
+  return [...writePlacesIn(unit).values()].some((places) => places.some((place) => place.by !== 'call' && isInside(place)));
+}
+
+/** `@Value('orders.url') base = 'http://localhost'` */
+function isDecorated(owner: Owner, name: string): boolean {
+  const fields = owner.is === 'object' ? [] : (owner.unit.class(owner.class)?.fields ?? []);
+  return fields.some((field) => field.name === name && field.decorators.length > 0);
 }

@@ -74,7 +74,7 @@ function bindingName(unit: FileUnit, id: ValueId): string | undefined {
   return variableNamesOf(unit, id)[0];
 }
 
-function moduleBaseName(specifier: string): string {
+export function moduleBaseName(specifier: string): string {
   return (
     specifier
       .replace(/\.[cm]?[jt]sx?$/, '')

@@ -38,7 +38,7 @@ export function pickedSource(program: Program, ref: CallRef, name: string): Abst
 }
 
 /** `merge` for lodash's `merge`, however it is imported. */
-export function objectHelperName(program: Program, { unit, call, frame }: CallRef): string | undefined {
+function objectHelperName(program: Program, { unit, call, frame }: CallRef): string | undefined {
   const callee = unit.callee(call);
   if (callee?.kind === 'import') return packages.test(callee.specifier) ? callee.name : single.exec(callee.specifier)?.[1];
   if (callee?.kind === 'module') return single.exec(callee.specifier)?.[1];

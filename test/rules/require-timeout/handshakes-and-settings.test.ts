@@ -52,14 +52,14 @@ describe('the handshake of a socket', () => {
 
 describe('the default of a setting', () => {
   it.each([
-    ['live.bank.url = body.url', true],
-    ['live[body.group][body.key] = body.value', true],
-    ['Object.assign(live, body)', true],
-    ['merge(live, body)', true],
-    ['overlay(live, body)', true],
-    ['Object.assign({}, live, body)', false],
-    ['const settings = { bank: {} }; settings.bank.url = body.url', false],
-  ])('after %s is not final: %s', async (change, isChanged) => {
+    ['live.bank.url = body.url', [2, 4]],
+    ['live[body.group][body.key] = body.value', [2, 3, 4, 6]],
+    ['Object.assign(live, body)', [2, 3, 4, 6]],
+    ['merge(live, body)', [2, 3, 4, 6]],
+    ['overlay(live, body)', [2, 3, 4, 6]],
+    ['Object.assign({}, live, body)', []],
+    ['const settings = { bank: {} }; settings.bank.url = body.url', []],
+  ])('after %s is not final in the lines %j', async (change, lines) => {
     const findings = await findingsOf({
       'src/settings.ts': `export const settings = { bank: { url: 'http://localhost:7100', host: 'localhost', port: 7100 }, depot: '' };
         export const bankUrl = () => settings.bank.url;
@@ -78,6 +78,6 @@ describe('the default of a setting', () => {
         express().put('/', async ({ body }) => { ${change}; await ask(); await stock(); }).listen(3000);`,
     });
     const remote = findings.filter(({ severity }) => severity !== 'low');
-    expect(remote.map(({ location }) => location.start.line).sort()).toEqual(isChanged ? [2, 3, 4, 6] : []);
+    expect(remote.map(({ location }) => location.start.line).sort()).toEqual(lines);
   });
 });

@@ -5,6 +5,7 @@ import {
   argumentRef,
   creationOptions,
   knownPrefix,
+  laterWritesTo,
   optionAt,
   possibleValuesOf,
   refKeys,
@@ -16,7 +17,6 @@ import {
 import { memberRef } from '../../../models/side-effects/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
 import type { Client } from '../model/client.ts';
-import { replacementsOf } from '../model/replaced-fields.ts';
 import { encodedAddress, hostComesFrom, hostIsSetting, readsSetting } from '../model/settings.ts';
 
 /** A request to `0.0.0.0` does not leave the machine either. */
@@ -41,7 +41,11 @@ export function isLoopbackAt(program: Program, ref: CallRef, position: number): 
   if (address === undefined) return false;
   const urls = possibleValuesOf(address).map((one) => (one.is === 'object' ? optionAt(program, one, 'url') : one));
   if (!startWithLoopback(program, urls) || hostIsSetting(program, ref, position)) return false;
-  const mayBecomeRemote = (part: Ref): boolean => !startWithLoopback(program, replacementsOf(program, part));
+  const mayBecomeRemote = (part: Ref): boolean =>
+    !startWithLoopback(
+      program,
+      laterWritesTo(program, part).map(({ value }) => value),
+    );
   return typeof written !== 'object' || !hostComesFrom(program, written, mayBecomeRemote);
 }
 

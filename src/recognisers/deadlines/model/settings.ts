@@ -1,9 +1,8 @@
-/** Recognises values that come from a setting: a member of an object that some code changes. Its written value is only a default. */
+/** Recognises values that come from a setting: a member of an object that some code writes. Its written value is only a default. */
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
 import { ALIAS, argumentId, literalProperties, OPERATOR, type Value, type ValueId } from '../../../link/ir/index.ts';
-import { argumentRef, importedExpression, knownPrefix } from '../../../link/values/index.ts';
+import { argumentRef, importedExpression, knownPrefix, laterWritesTo, ownersIn } from '../../../link/values/index.ts';
 import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
-import { isChangedObject, objectsIn } from './changed-objects.ts';
 
 /** `/orders`, `api/` or `http://localhost:`, after which no text changes the host. */
 const PAST_HOST = /^(?:\/(?!\/)|[\w.-]+\/|(?:\w+:)?\/\/[^/]+[:/])/;
@@ -15,7 +14,7 @@ export function hostIsSetting(program: Program, ref: CallRef, position: number):
 }
 
 export function readsSetting(program: Program, start: Ref): boolean {
-  return hostComesFrom(program, start, (ref) => isSetting(program, ref.unit.value(ref.id), ref));
+  return hostComesFrom(program, start, (ref) => isSetting(program, ref));
 }
 
 /** In an address, only the parts that decide its host count. */
@@ -29,9 +28,11 @@ export function hostComesFrom(program: Program, start: Ref, matches: (ref: Ref) 
   }).found;
 }
 
-function isSetting(program: Program, value: Value | undefined, ref: Ref): boolean {
+/** A write to `settings.bank` also changes `settings.bank.url`. */
+function isSetting(program: Program, ref: Ref): boolean {
+  const value = ref.unit.value(ref.id);
   if (value?.kind !== 'member') return false;
-  return isChangedObject(program, { ...ref, id: value.object }) || isSetting(program, ref.unit.value(value.object), ref);
+  return laterWritesTo(program, ref).some(({ owner }) => owner.is === 'object') || isSetting(program, { ...ref, id: value.object });
 }
 
 function originsOf(program: Program, value: Value, ref: Ref): readonly Ref[] | undefined {
@@ -49,7 +50,9 @@ function originsOf(program: Program, value: Value, ref: Ref): readonly Ref[] | u
     case 'object':
       return propertyOf(ref, 'url');
     case 'member':
-      return objectsIn(program.evaluate({ ...ref, id: value.object })).flatMap((object) => propertyOf(object, value.property));
+      return ownersIn(program.evaluate({ ...ref, id: value.object })).flatMap((owner) =>
+        owner.is === 'object' ? propertyOf(owner.ref, value.property) : [],
+      );
     default:
       return undefined;
   }

@@ -1,0 +1,102 @@
+/** Lists, from syntax alone, the places that may write a member. `later-writes.ts` decides whose member it is. */
+import { objectHelpers } from '../../catalog/index.ts';
+import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import { argumentIds } from '../ir/calls.ts';
+import { fieldParameter } from '../ir/functions.ts';
+import { append } from '../ir/group-by.ts';
+import { rootOf } from '../ir/operands.ts';
+import { contains } from '../ir/span.ts';
+import type { FileUnit } from '../ir/unit.ts';
+import { defineLocalQuery } from '../query/query.ts';
+import { moduleBaseName } from './name.ts';
+
+export type WritePlace = { readonly target: ValueId; readonly name?: string } & (
+  | { readonly by: 'assignment'; readonly value: ValueId | undefined; readonly isTopLevel: boolean }
+  /** A field of a subclass, which is the `target`. */
+  | { readonly by: 'override'; readonly value: ValueId }
+  | { readonly by: 'merge'; readonly sources: readonly ValueId[] }
+  /** The target is passed to a function, which may write to it. */
+  | { readonly by: 'call'; readonly call: CallEvent; readonly position: number }
+);
+
+/** The key of the places that name no member, such as `Object.assign(settings, stored)` and `settings[key] = value`. */
+export const ANY_MEMBER = '*';
+
+/** A file's places by the member that they name. The others are under `ANY_MEMBER`, and under the word by which their target is imported. */
+export const writePlacesIn = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly WritePlace[]> => {
+  const byWord = new Map<string, WritePlace[]>();
+  for (const place of [...assignmentsIn(unit), ...overridesIn(unit), ...unit.facts.calls.flatMap((call) => placesAt(unit, call))]) {
+    append(byWord, place.name ?? ANY_MEMBER, place);
+    const imported = place.name === undefined ? importedWordOf(unit, place.target) : undefined;
+    if (imported !== undefined) append(byWord, imported, place);
+  }
+  return byWord;
+});
+
+/** Leaves out a constructor's `this.name = …`, which initialises the field. */
+function* assignmentsIn(unit: FileUnit): Generator<WritePlace> {
+  for (const [target, writes] of unit.index.memberWrites) {
+    for (const { property, event, function: writer } of writes) {
+      const kind = unit.function(writer)?.kind;
+      const place = { by: 'assignment', target, value: event.value, isTopLevel: kind === 'module' } as const;
+      if (typeof property !== 'string') yield place;
+      else if (kind !== 'constructor' || unit.value(target)?.kind !== 'this') yield { ...place, name: property };
+    }
+    // `settings[group][key] = value` may change any member of `settings`.
+    for (let step = unit.value(target); step?.kind === 'member'; step = unit.value(step.object))
+      if (typeof step.property !== 'string') yield { by: 'assignment', target: step.object, value: undefined, isTopLevel: false };
+  }
+}
+
+function* overridesIn(unit: FileUnit): Generator<WritePlace> {
+  for (const facts of unit.facts.classes.filter((one) => one.extends !== undefined)) {
+    for (const field of facts.fields.filter((one) => !one.static)) {
+      const values = [field.initialiser, fieldParameter(unit, facts, field)?.value, ...field.writes.map(({ value }) => value)];
+      for (const value of values) if (value !== undefined) yield { by: 'override', target: facts.value, name: field.name, value };
+    }
+  }
+}
+
+/**
+ * Whether the target is in a literal, an import, `this`, a new instance or a variable of the module. To evaluate every other argument
+ * and table of a file would lead through most of its calls.
+ */
+export function isEasyToResolve(unit: FileUnit, target: ValueId): boolean {
+  const root = unit.value(rootOf(unit.facts, target));
+  if (root?.kind === 'variable') return unit.binding(root.binding)?.function === 0;
+  if (root?.kind !== 'result') return ['object', 'class', 'import', 'module', 'this'].includes(root?.kind ?? '');
+  const call = unit.call(root.call);
+  return call?.construct === true || call?.function === 0;
+}
+
+function placesAt(unit: FileUnit, call: CallEvent): readonly WritePlace[] {
+  const given = argumentIds(call);
+  // The evaluator itself sees what becomes of the literal in `Object.assign({ tries: 3 }, options)`.
+  const isWrittenInPlace = (id: ValueId): boolean => {
+    const value = unit.value(id);
+    return (value?.kind === 'object' || value?.kind === 'result') && contains(call.span, value.span);
+  };
+  if (isMerge(unit, call)) {
+    const [target, ...sources] = given;
+    return target === undefined || isWrittenInPlace(target) ? [] : [{ by: 'merge', target, sources }];
+  }
+  return given.flatMap((target, position) =>
+    isEasyToResolve(unit, target) && !isWrittenInPlace(target) ? [{ by: 'call', target, call, position }] : [],
+  );
+}
+
+/** `Object.assign(…)`, and lodash's `merge(…)` however it is imported. */
+function isMerge(unit: FileUnit, call: CallEvent): boolean {
+  const { packages, single, mutating } = objectHelpers;
+  const root = unit.value(rootOf(unit.facts, call.callee));
+  if (root?.kind === 'global') return (root.name === 'Object' || root.name === 'Reflect') && mutating.test(unit.methodName(call));
+  if (root?.kind !== 'import' && root?.kind !== 'module') return false;
+  return mutating.test((packages.test(root.specifier) ? unit.callName(call) : single.exec(root.specifier)?.[1]) ?? '');
+}
+
+/** `settings` for `settings.bank`, and `Api` for `new Api()`. A default export and a whole module go by the name of their file. */
+export function importedWordOf(unit: FileUnit, id: ValueId): string | undefined {
+  const root = unit.value(rootOf(unit.facts, id, ['member', 'callee']));
+  if (root?.kind === 'import' && root.name !== 'default' && root.name !== '*') return root.name;
+  return root?.kind === 'import' || root?.kind === 'module' ? moduleBaseName(root.specifier) : undefined;
+}

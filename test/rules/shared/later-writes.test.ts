@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import { analyse } from '../../../src/api/index.ts';
+import { scratch } from '../../support/scratch.ts';
+
+const OWNERS = [
+  ['an object', (first: string): string => `export const settings = { value: ${first}, other: 1 };`],
+  ['an instance', (first: string): string => `class Settings { value = ${first}; other = 1; } export const settings = new Settings();`],
+  ['a class', (first: string): string => `export class settings { static value = ${first}; static other = 1; }`],
+] as const;
+
+/** The code, with `NEXT` for the new value, and whether it may write `settings.value`. */
+const CHANGES = [
+  ['settings.value = NEXT', true],
+  ['Object.assign(settings, { value: NEXT })', true],
+  ['Object.assign(settings, JSON.parse(process.env.SETTINGS))', true],
+  ['settings[process.env.KEY] = NEXT', true],
+  ['((target) => { target.value = NEXT; })(settings)', true],
+  ['settings.other = NEXT', false],
+  ['Object.assign(settings, { other: NEXT })', false],
+  ['Object.assign({}, settings, { value: NEXT })', false],
+  ['((target) => { target.other = NEXT; })(settings)', false],
+  ['const own = { value: 1 }; own.value = NEXT', false],
+] as const;
+
+const USES = [
+  {
+    rule: 'require-timeout',
+    first: '0',
+    next: '5000',
+    use: "return axios.get('https://rates.acme.dev', { timeout: settings.value });",
+    isFaultAtFirst: true,
+  },
+  {
+    rule: 'require-retry-limit',
+    first: 'Infinity',
+    next: '3',
+    use: "for (let n = 0; n < settings.value; n++) { try { return await axios.get('https://rates.acme.dev'); } catch { await sleep(100); } }",
+    isFaultAtFirst: true,
+  },
+  {
+    rule: 'require-timeout',
+    first: "'http://localhost:4000'",
+    next: 'process.env.RATES_URL',
+    use: "return axios.get(settings.value + '/today');",
+    isFaultAtFirst: false,
+  },
+];
+
+describe.each(USES)('a member that starts as $first', ({ rule, first, next, use, isFaultAtFirst }) => {
+  async function isReported(declaration: string, change: string): Promise<boolean> {
+    const root = scratch({
+      'package.json': JSON.stringify({ dependencies: { axios: '^1.7.0', express: '^4.21.0' } }),
+      'src/settings.ts': declaration,
+      'src/rates.ts': `import axios from 'axios'; import { setTimeout as sleep } from 'node:timers/promises';
+        import { settings } from './settings'; export async function load() { ${use} }`,
+      'src/index.ts': `import express from 'express'; import { settings } from './settings'; import { load } from './rates';
+        ${change}; ${isFaultAtFirst ? "express().get('/', async (req, res) => res.json(await load())).listen(3000);" : 'await load();'}`,
+    });
+    const { findings } = await analyse({ root });
+    return findings.some((finding) => finding.rule === rule && finding.severity !== 'low');
+  }
+
+  describe.each(OWNERS)('of %s', (_owner, declare) => {
+    it.each(CHANGES)('may be replaced by %s: %s', async (change, isWritten) => {
+      expect(await isReported(declare(first), change.replace('NEXT', next))).toBe(isFaultAtFirst !== isWritten);
+    });
+  });
+
+  it('keeps its verdict if the same value is written again', async () => {
+    expect(await isReported(`export class settings { static value = ${first}; }`, `settings.value = ${first}`)).toBe(isFaultAtFirst);
+  });
+
+  it('may be replaced by a decorator', async () => {
+    const declaration = `class Settings { @FromEnvironment() value = ${first}; } export const settings = new Settings();`;
+    expect(await isReported(declaration, '')).toBe(!isFaultAtFirst);
+  });
+});
