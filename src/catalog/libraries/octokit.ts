@@ -8,15 +8,23 @@ const local = { kind: 'local' } as const;
 const retrying = { is: 'value', returns: 'Retrying' } as const;
 const construct = { is: 'client', returns: 'octokit', options: [0], deadline: 'client', retry: 'plugin' } as const;
 const withRetries = { ...construct, retry: 'withPlugin' } as const;
-/** Before these versions, requests go through node-fetch. The packages that an application names come first, since `core` may be another's. */
-const byVersion = <Made extends typeof construct | typeof withRetries>(made: Made) => [
-  ...([['@octokit/rest', 19], ['octokit', 2], ['@octokit/action', 4], ['@octokit/core', 4]] as const).flatMap(([name, major]) => [
-    { ...made, when: { package: name, versions: `<${major}` }, deadline: 'nodeFetch' },
-    { ...made, when: { package: name, versions: `>=${major}` } },
-  ]),
+/** Before these versions, requests go through node-fetch. A package that is only installed may be another's. */
+const byVersion = <Made extends typeof construct | typeof withRetries>(made: Made, deadline: 'nodeFetch' | 'retriedNodeFetch') => [
+  ...([['@octokit/rest', 19], ['octokit', 2], ['@octokit/action', 4], ['@octokit/core', 4]] as const).map(([name, major]) => (
+    { ...made, when: { package: name, versions: `<${major}`, imported: true }, deadline } as const
+  )),
   made,
 ];
 const ofNodeFetch = [{ kind: 'source', version: '5.6.3', file: '@octokit/request/dist-node/index.js', says: 'passes all of request to request.fetch or node-fetch, which takes the timeout and has no default' }] as const;
+const nodeFetch = {
+  byDefault: { kind: 'none', says: 'the node-fetch underneath has no default timeout', evidence: ofNodeFetch },
+  options: [
+    { path: 'request.signal', at: 'both', form: 'abort-signal', coverage: 'call', evidence: ofNodeFetch },
+    { path: 'request.fetch', at: 'both', form: 'function', coverage: 'call', evidence: ofNodeFetch },
+    { path: 'request.timeout', at: 'both', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence: ofNodeFetch },
+  ],
+  fix: 'set `request: { timeout: 5000 }` in the options of the client',
+} as const;
 const ofApp = [{ kind: 'source', version: '16.1.5', file: '@octokit/app/dist-src/index.js', says: 'makes its clients of the class in Octokit, else of the plain one, without options for requests' }] as const;
 
 /** plugin-retry repeats a request after a TimeoutError, but not after an AbortError. */
@@ -24,7 +32,7 @@ const timedRequest = 'request: { fetch: async (url, init) => { try { const respo
 const clientFix = `set \`${timedRequest}\` in the options of the client`;
 /** These versions use the global `fetch` where there is one, and else node-fetch. */
 const onEitherFetch = (name: string, versions: string) => ({
-  when: { package: name, versions },
+  when: { package: name, versions, imported: true },
   fix: clientFix,
   notes: [{ tag: 'no global fetch', inFix: true, text: 'If this runs on Node.js 16 or older, which has no global `fetch`, set `request.timeout` instead.' }],
 }) as const;
@@ -39,13 +47,13 @@ export default {
   exports: { Octokit: 'Octokit', App: 'App', retry: 'retryPlugin' },
   kinds: {
     Octokit: {
-      construct: byVersion(construct),
+      construct: byVersion(construct, 'nodeFetch'),
       members: {
         plugin: [{ ...retrying, when: { argument: { kind: 'retryPlugin' } } }, { is: 'value', returns: 'Octokit' }],
         defaults: { is: 'value', returns: 'Octokit', options: [0], inherits: true },
       },
     },
-    Retrying: { construct: byVersion(withRetries), members: { plugin: retrying, defaults: { ...retrying, options: [0], inherits: true } } },
+    Retrying: { construct: byVersion(withRetries, 'retriedNodeFetch'), members: { plugin: retrying, defaults: { ...retrying, options: [0], inherits: true } } },
     retryPlugin: {},
     App: { construct: { is: 'client', returns: 'app', options: [0], deadline: 'app' } },
     app: { members: { octokit: { kind: 'octokit' }, getInstallationOctokit: { is: 'value', returns: 'octokit' } } },
@@ -102,9 +110,9 @@ export default {
           form: 'duration',
           unit: 'ms',
           coverage: 'attempt',
-          versions: { package: '@octokit/request', range: '<7' },
+          versions: { package: '@octokit/request', range: '<6.1' },
           off: [0],
-          evidence: [{ kind: 'source', version: '6.2.8', file: '@octokit/request/dist-node/index.js', says: 'passes all of request to node-fetch, which takes the timeout' }],
+          evidence: [{ kind: 'source', version: '6.0.2', file: '@octokit/request/dist-node/index.js', says: 'passes all of request to node-fetch, which takes the timeout; 6.1.0 prefers the global fetch' }],
         },
         {
           path: 'request.timeout',
@@ -124,15 +132,8 @@ export default {
       variants: [onEitherFetch('@octokit/rest', '19.x'), onEitherFetch('octokit', '2.x')],
       attempts: 1,
     }),
-    nodeFetch: {
-      byDefault: { kind: 'none', evidence: ofNodeFetch },
-      options: [
-        { path: 'request.signal', at: 'both', form: 'abort-signal', coverage: 'call', evidence: ofNodeFetch },
-        { path: 'request.fetch', at: 'both', form: 'function', coverage: 'call', evidence: ofNodeFetch },
-        { path: 'request.timeout', at: 'both', form: 'duration', unit: 'ms', coverage: 'attempt', off: [0], evidence: ofNodeFetch },
-      ],
-      fix: 'set `request: { timeout: 5000 }` in the options of the client',
-    },
+    nodeFetch,
+    retriedNodeFetch: { ...nodeFetch, notes: [{ tag: 'retried write', inFix: true, text: 'The retry plugin sends a timed-out write again, so pass `request: { retries: 0 }` in any call that writes.' }] },
   },
   retries: {
     plugin: {

@@ -51,8 +51,8 @@ export type Condition =
   | { readonly builtWith: readonly string[] }
   /** The option is a library value of this kind. */
   | { readonly option: string; readonly ofKind: KindName; readonly equals?: never }
-  /** The version of this package is known to be in the range. */
-  | { readonly package: string; readonly versions: string }
+  /** The version of this package is known to be in the range. With `imported`, the file must also import it. */
+  | { readonly package: string; readonly versions: string; readonly imported?: true }
   /** The project has one of these packages, and none of those in `without`. */
   | { readonly installed: readonly string[]; readonly without: readonly string[] }
   /** The option is written in an object literal, with any value. Options that a caller might pass do not count. */

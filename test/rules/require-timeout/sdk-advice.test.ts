@@ -25,6 +25,32 @@ it.each([
   expect(text.includes('Node.js 16')).toBe(mayLackFetch);
 });
 
+it.each([
+  ['octokit', '4.0.2'],
+  ['@octokit/core', '6.1.2'],
+])('goes by the imported %s %s, not by an old Octokit beside it', async (name, version) => {
+  const dependencies = { [name]: version, '@octokit/request': '9.1.3', '@octokit/rest': '18.12.0' };
+  expect(await said(dependencies, octokit(name))).toContain('await fetch(');
+  expect(await said(dependencies, octokit(name, 'request: { timeout: 5000 }'))).toContain('await fetch(');
+});
+
+it("does not trust Octokit's timeout where the global fetch may be used", async () => {
+  const text = (version: string) =>
+    said({ '@octokit/rest': '19.0.13', '@octokit/request': version }, octokit('@octokit/rest', 'request: { timeout: 5000 }'));
+  expect(await text('6.0.2')).toBe('');
+  expect(await text('6.2.8')).toContain('await fetch(');
+});
+
+it('says that old Octokit resends a timed-out write, only if it has the retry plugin', async () => {
+  const write = (name: string, made: string) =>
+    `import { Octokit } from '${name}'; import { retry } from '@octokit/plugin-retry'; const Made = ${made}; const github = new Made({});
+    export const comment = (body) => github.rest.issues.createComment({ body });`;
+  const rest = { '@octokit/rest': '18.12.0' };
+  expect(await said(rest, write('@octokit/rest', 'Octokit.plugin(retry)'))).toContain('`request: { retries: 0 }`');
+  expect(await said(rest, write('@octokit/rest', 'Octokit'))).not.toContain('again');
+  expect(await said({ octokit: '1.8.1' }, write('octokit', 'Octokit'))).toMatch(/node-fetch underneath.*sent again/);
+});
+
 it('advises Gemini a signal on each call, below the limit that it has', async () => {
   const advice = (options: string, version = '0.24.1') =>
     said(
