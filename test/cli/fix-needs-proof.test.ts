@@ -5,16 +5,19 @@ import { scratch } from '../support/scratch.ts';
 const PLAIN = 'plain';
 const BODY = 'not seen to be read whole';
 const METHOD = 'its own method';
+const UNFOLLOWED = 'could not be followed to a handler';
+const CAUSE = 'reads `error.cause`';
 const JOB = 'if a healthy call can take longer';
 
 const GET = "fetch('https://depot.example.com/items')";
 const POSTER = "const address = new URL('/posters/generate', process.env.ART);";
 const read = (argument: string) => `return c.json(await (await fetch(${argument})).json());`;
+const caught = (handler: string) => `try { ${read('process.env.ART')} } catch (error) { ${handler} }`;
 
 /** The reason that the edit needs `--unsafe`, in a route. */
-async function reasonFor(body: string): Promise<string> {
+async function reasonFor(body: string, manifest: object = {}): Promise<string> {
   const root = scratch({
-    'package.json': JSON.stringify({ dependencies: { hono: '4.6.0' } }),
+    'package.json': JSON.stringify({ dependencies: { hono: '4.6.0' }, ...manifest }),
     'a.js': `import { Hono } from 'hono'; import { relay, state } from 'kit'; export const app = new Hono();
       app.get('/', async (c) => { ${body} });`,
   });
@@ -57,6 +60,26 @@ it.each([
   [JOB, `${POSTER} ${read('address.toString()')}`],
   [JOB, `${POSTER} ${read('address.href')}`],
   [JOB, `${POSTER} ${read('String(address)')}`],
+  [CAUSE, caught('return c.text(error.cause.code);')],
+  [CAUSE, caught('if (error.response) return c.text(error.cause.code);')],
+  [PLAIN, caught('return c.text(error.cause?.code);')],
+  [PLAIN, caught('return c.text(error.code);')],
+  [PLAIN, caught("return c.text(error instanceof Error ? error.message : 'down');")],
+  [UNFOLLOWED, caught("if (error.name === 'AbortError') return; return c.text('down');")],
+  [UNFOLLOWED, caught("if (error.code === 'ECONNREFUSED') throw error; return c.text('allowed');")],
+  [UNFOLLOWED, caught("switch (error.code) { case 'ECONNREFUSED': return c.text('down'); }")],
+  [UNFOLLOWED, caught("if (error instanceof TypeError) return c.text('down');")],
+  [UNFOLLOWED, caught("if (state.isOutage(error)) return c.text('down');")],
+  [UNFOLLOWED, caught("const answer = (one) => (one.code === 'ECONNREFUSED' ? 'down' : 'gone'); return c.text(answer(error));")],
 ])('%s: %s', async (expected, body) => {
   expect(await reasonFor(body)).toContain(expected);
+});
+
+it.each([
+  ['may lack', undefined],
+  ['may lack', '>=14'],
+  [PLAIN, '>=20'],
+])('%s: JavaScript with the types of Node 14, on Node %s', async (expected, node) => {
+  const manifest = { engines: { node }, devDependencies: { '@types/node': '^14.18.0' } };
+  expect(await reasonFor(read('process.env.ART'), manifest)).toContain(expected);
 });

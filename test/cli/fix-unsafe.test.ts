@@ -128,8 +128,8 @@ describe('the preconditions of an edit', () => {
     expect((await fallacies(service({ 'a.ts': PLAIN }, manifest), 'fix')).stdout).toContain('may lack `AbortSignal.timeout`');
   });
 
-  it('minds no types in a JavaScript file', async () => {
-    const root = service({ 'a.js': PLAIN }, { devDependencies: { '@types/node': '18.0.0' } });
+  it('minds no types in a JavaScript file on a new Node', async () => {
+    const root = service({ 'a.js': PLAIN }, { engines: { node: '>=20' }, devDependencies: { '@types/node': '18.0.0' } });
     expect((await fallacies(root, 'fix')).stdout).toMatch(/^fixed/m);
   });
 

@@ -1,7 +1,7 @@
-/** Finds a handler that reads `error.response.status`, which throws for a timeout, since that has no response. */
-import { flowsFrom, forwardSlice } from '../../../link/dataflow/index.ts';
-import { contains, exitsOf, EXPRESSION, nodesIn, type FileUnit, type Span, type ValueId } from '../../../link/ir/index.ts';
-import type { Program } from '../../../link/values/index.ts';
+/** Finds a handler that may not expect a timeout: it reads `error.response.status` or `error.cause.code`, or selects errors by type. */
+import { flowsFrom, flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
+import { contains, exitsOf, EXPRESSION, nodesIn, type FileUnit, type Span, type Use, type ValueId } from '../../../link/ir/index.ts';
+import { valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { parametersAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
@@ -9,15 +9,29 @@ import type { ErrorCarrier, Step } from './model.ts';
 /** Checks the reads of a caught error, and follows it into the project functions that receive it. */
 export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier): readonly Step[] {
   const { uses } = forwardSlice(program, unit, id, { edges: ['same'] });
-  const responses = uses.flatMap((use) => (use.as === 'object' && use.property === 'response' ? [use.by] : []));
-  const { ids, ends } = forwardSlice(program, unit, responses, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
-  const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
-  const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
-  const unguarded = reads.map((read) => unit.value(read)?.span).find((read) => read && !guarded.some((span) => contains(span, read)));
-  if (unguarded !== undefined) return [hazardAt('guarded-response', unit, unguarded)];
-  return uses
+  for (const name of ['response', 'cause']) {
+    const members = uses.flatMap((use) => (use.as === 'object' && use.property === name ? [use.by] : []));
+    const { ids, ends } = forwardSlice(program, unit, members, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
+    const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
+    const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
+    const unguarded = reads.map((read) => unit.value(read)?.span).find((read) => read && !guarded.some((span) => contains(span, read)));
+    if (unguarded !== undefined) return [hazardAt('guarded-response', unit, unguarded, `\`error.${name}\``)];
+  }
+  const selectors = uses.flatMap((use) => selectorAt(unit, use));
+  const selects = flowsTo(program, unit, selectors, { edges: ['same'], matches: ({ as }) => as === 'test' || as === 'operand' }).found;
+  const inHelpers = uses
     .flatMap((use) => (use.as === 'argument' ? parametersAt(program, { unit, ...use }) : []))
-    .flatMap((parameter) => (parameter === undefined ? [] : [{ unit: parameter.fn.unit, kind: 'caught', id: parameter.id }]));
+    .flatMap((parameter): Step[] => (parameter === undefined ? [] : [{ unit: parameter.fn.unit, kind: 'caught', id: parameter.id }]));
+  return selects ? ['known-error-path', ...inHelpers] : inHelpers;
+}
+
+/** `error.code`, `isHttpError(error)` or `error instanceof HttpError`. Every error is an `instanceof Error`. */
+function selectorAt(unit: FileUnit, use: Use): readonly ValueId[] {
+  if (use.as === 'argument') return [use.call.result];
+  if (use.as === 'object') return ['name', 'code', 'type', 'constructor'].includes(String(use.property)) ? [use.by] : [];
+  if (use.as !== 'operand') return [];
+  const test = unit.value(use.by);
+  return test?.kind === 'binary' && test.operator === 'instanceof' && valueName(unit, test.right) !== 'Error' ? [use.by] : [];
 }
 
 /** `error.response ?? {}`, `{ response = {} }`. */
