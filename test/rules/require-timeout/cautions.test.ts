@@ -108,6 +108,15 @@ describe('every caution', () => {
 it.each([
   [[], "export const pollOrder = () => fetch('https://depot.io/parcels', { method: 'POST' });"],
   [['long poll'], run("await fetch('https://depot.io/parcels?wait=30', { method: 'POST' });")],
+  [
+    ['payment'],
+    `import axios from 'axios'; const api = axios.create({ baseURL: 'https://api.stripe.com' }); ${run("await api.post('/v1/subscriptions');")}`,
+  ],
+  [
+    [],
+    `import axios from 'axios'; const api = axios.create({ baseURL: 'https://api.stripe.com' }); ${run("await api.get('/v1/subscriptions');")}`,
+  ],
+  [['payment'], run("await fetch('https://bank.io/payouts', { method: 'POST', headers: { 'Idempotency-Key': url } });")],
   [['payment'], "export const upload = () => fetch('https://bank.io/charges', { method: 'POST' });"],
   [[], `${API} ${run("try { await api.put('/a'); } catch { await other.handle(); } await api.post('/parcels');")}`],
   [['resent write'], `import request from 'requestretry'; ${run('await request.post({ url });')}`],

@@ -20,7 +20,7 @@ export function paymentKeyOf(program: Program, ref: CallRef, callee: OperationCa
   return paymentKeys.find(({ request }) => request.test(text));
 }
 
-function fullUrl(program: Program, ref: CallRef, { on }: OperationCallee): string {
+export function fullUrl(program: Program, ref: CallRef, { on }: OperationCallee): string {
   const address = addressText(program, ref);
   if (address.includes('://') || on?.creation === undefined) return address;
   const options = creationOptions(program, on.creation);

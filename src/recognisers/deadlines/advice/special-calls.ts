@@ -6,7 +6,7 @@ import { argumentId } from '../../../link/ir/index.ts';
 import type { SpecialCall } from '../../../link/program-facts.ts';
 import { argumentsFrom, callees, effectOf, libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import { isAmountField, moneyInUrl } from '../../../models/money/index.ts';
-import { addressText, isPayment, purposeOf, sideEffectOf } from '../../../models/side-effects/index.ts';
+import { addressText, fullUrl, isPayment, productOf, sideEffectOf } from '../../../models/side-effects/index.ts';
 import { lookUpOption } from '../../../models/settings/index.ts';
 import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { isRemote } from '../model/callees.ts';
@@ -70,7 +70,7 @@ export function paymentsAt(program: Program, ref: CallRef): readonly SpecialCall
   if (callee === undefined || !['http', 'vendor'].includes(callee.library.category)) return [];
   const mayPay = (write: CallRef): boolean =>
     isPayment(program, sideEffectOf(program, write, callee)) ||
-    purposeOf(program, write, callee) === 'payments' ||
+    productOf(program, write, callee, callee.library.category === 'http' ? fullUrl(program, write, callee) : '')?.role === 'payments' ||
     mentionsPayment(traitsOf(program, write));
   return possibleWrites(program, ref, callee)
     .filter((write) => mayPay(write) && !isIdempotent(program, write, callee))
