@@ -14,16 +14,17 @@ export interface Advice {
 type Keyed = Pick<RepeatedEffect, 'syntax' | 'providerKey' | 'repeats'>;
 
 /** A header that the receiver ignores would only clear the finding, so code is printed for a known provider alone. */
-function withKeyPlace({ syntax, providerKey }: Keyed | JobPayment | RoutePayment, cure: string, example: Note): Advice {
+function withKeyPlace({ syntax, providerKey }: Keyed | JobPayment | RoutePayment, cure: string, ...examples: readonly Note[]): Advice {
   return providerKey === undefined
-    ? { fix: cure, notes: [retryNotes.receiver, example] }
-    : { fix: withCode(keyLine(syntax), cure), notes: [providerKey, example] };
+    ? { fix: cure, notes: [retryNotes.receiver, ...examples] }
+    : { fix: withCode(keyLine(syntax), cure), notes: [providerKey, ...examples] };
 }
 
 export function keyAdvice(write: Keyed): Advice {
   const { sameKey, ifHonoured } = cures.idempotencyKey.variants;
-  if (write.providerKey !== undefined) return withKeyPlace(write, sameKey, moneyExamples.payment);
-  return { fix: ifHonoured, notes: write.repeats?.kind === 'payment' ? [retryNotes.declined, moneyExamples.payment] : [] };
+  const pays = write.repeats?.kind === 'payment';
+  if (write.providerKey !== undefined) return withKeyPlace(write, sameKey, ...(pays ? [moneyExamples.payment] : []));
+  return { fix: ifHonoured, notes: pays ? [retryNotes.declined, moneyExamples.payment] : [] };
 }
 
 export function paymentAdvice(paid: JobPayment | RoutePayment): Advice {

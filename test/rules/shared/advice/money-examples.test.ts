@@ -51,3 +51,16 @@ it("gives a webhook's payment a key, and only its row a transaction", async () =
 it("also names the webhook's other writes", async () => {
   expect(await fixesOf(webhook(TRANSFER + INSERT))).toContainEqual(expect.stringMatching(/idempotencyKey.*repeats the other writes/));
 });
+
+it("queues a webhook's ordinary request, whose receiver may take no key", async () => {
+  const ship = "await fetch('https://ship.example.com/orders', { method: 'POST', body: object.id });";
+  const [fix] = await fixesOf(webhook(ship));
+  expect(fix).toMatch(/^Put the event in a durable queue.*claim the id just before sending\.$/);
+  expect(await fixesOf(webhook(ship + INSERT))).toContainEqual(expect.stringMatching(/durable queue.*repeats the other writes/));
+});
+
+it('links no payment example from a keyed call that moves no money', async () => {
+  const [fix] = await fixesOf(webhook('await stripe.customers.create({ email: object.email });'));
+  expect(fix).toContain('idempotencyKey');
+  expect(fix).not.toContain('fallacies explain');
+});
