@@ -3,16 +3,27 @@
  * `'bclient'`, and only some of those roles may have a command timeout.
  */
 import { factsOf } from '../../../link/callgraph/index.ts';
-import { Mentions } from '../../../link/dataflow/index.ts';
-import { equalitiesOf, innerBlocks, isRegion, type Block, type FileUnit, type SwitchRegion, type ValueId } from '../../../link/ir/index.ts';
-import { creationOptions, optionAt, possibleValuesOf, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { flowsFrom, Mentions } from '../../../link/dataflow/index.ts';
+import {
+  ALIAS,
+  CONTENTS,
+  equalitiesOf,
+  innerBlocks,
+  isRegion,
+  type Block,
+  type FileUnit,
+  type SwitchRegion,
+  type ValueId,
+} from '../../../link/ir/index.ts';
+import { creationOptions, isDisablingValue, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 
 type Roles = readonly string[];
 
 interface FactoryConnection {
   readonly creation: CallRef;
   readonly roles: Roles;
-  /** `new Redis(url, type === 'client' ? { commandTimeout } : waiting)`. Which role gets the timeout is not decided. */
+  /** `new Redis(url, type === 'client' ? { commandTimeout } : waiting)`. An ordinary connection may get the timeout. */
   readonly mayBeBounded: boolean;
 }
 
@@ -26,21 +37,34 @@ interface GuardedReturn {
 export function factoryConnections(
   program: Program,
   factory: FunctionValue,
-  allRoles: Roles,
-  timeout: string,
+  { names: allRoles, waiting, timeout }: { readonly names: Roles; readonly waiting: Roles; readonly timeout: string },
 ): readonly FactoryConnection[] {
   const { unit, frame } = factory;
   const facts = factsOf(factory);
   const role = facts?.parameters[0]?.value;
   const returns = guardedReturns(unit, facts?.body ?? [], role, []);
   const mayHaveTimeout = (creation: CallRef): boolean =>
-    possibleValuesOf(optionAt(program, creationOptions(program, creation), timeout)).some(({ is }) => is !== 'undefined');
+    possibleValuesOf(optionAt(program, creationOptions(program, creation), timeout)).some(
+      (one) => one.is !== 'undefined' && !isDisablingValue(one),
+    );
+  // The arms of `type === 'client' ? a : b` that no ordinary connection takes.
+  const waitingArms = unit.facts.values.flatMap((value) => {
+    const tested = value.kind === 'choice' && value.test !== undefined ? testedRoles(unit, value.test, role) : [];
+    return value.kind === 'choice' && tested.length > 0 ? [value.options[tested.every((one) => waiting.includes(one)) ? 0 : 1]] : [];
+  });
+  const writesTimeout = (value: ValueId, skipped: readonly (ValueId | undefined)[]): boolean =>
+    flowsFrom(unit, value, {
+      edges: [...ALIAS, ...CONTENTS, 'argument'],
+      barrier: (_, id) => skipped.includes(id),
+      matches: (one, id) => !skipped.includes(id) && one.kind === 'object' && one.members.some((it) => 'key' in it && it.key === timeout),
+    }).found;
   const remainingRoles = allRoles.filter((role) => !returns.some(({ roles }) => roles.includes(role)));
   return returns.flatMap(({ value, roles }) => {
     const results = value === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id: value, frame }));
     const creations = results.flatMap((result) => (result.is === 'library' ? (result.creation ?? []) : []));
     const dependsOnRole = role !== undefined && value !== undefined && new Mentions(unit, [role]).in(value);
-    const mayBeBounded = dependsOnRole && creations.some(mayHaveTimeout);
+    const isOnlyOnWaiting = dependsOnRole && writesTimeout(value, []) && !writesTimeout(value, waitingArms);
+    const mayBeBounded = dependsOnRole && creations.some(mayHaveTimeout) && !isOnlyOnWaiting;
     return creations.map((creation) => ({ creation, roles: roles.length > 0 ? roles : remainingRoles, mayBeBounded }));
   });
 }
