@@ -51,7 +51,7 @@ describe('a finding', () => {
     const [message] = lint(`async function charge() {\n\n  ${CALL}}`);
     expect(message).toMatchObject({ line: 3, column: 9, endLine: 3, endColumn: 50, messageId: 'call' });
     expect(message?.message).toBe(
-      '`fetch` has no timeout. Add `signal: AbortSignal.timeout(30000)` to this call. The time includes reading the body. Lower it if your calls are much faster.',
+      '`fetch` has no timeout. Add `signal: AbortSignal.timeout(30000)` to this call. The time includes reading the body, so raise it if you relay a long download. Lower it if your calls are much faster.',
     );
     expect(message?.suggestions).toMatchObject([
       { desc: 'Write signal: AbortSignal.timeout(30000).', fix: { range: [75, 75], text: ', { signal: AbortSignal.timeout(30000) }' } },

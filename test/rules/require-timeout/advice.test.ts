@@ -289,7 +289,9 @@ it("advises a fetch for Supabase's client, which clears the finding", () => {
 
 it('gives a download its duration, and a note only on its unhandled error', () => {
   const { fix, tags } = firstVerdict('export function start(url) { fetch(url).then((response) => response.blob()); }');
-  expect(fix).toBe('Add `signal: AbortSignal.timeout(120000)` to this call. The time includes reading the body.');
+  expect(fix).toBe(
+    'Add `signal: AbortSignal.timeout(120000)` to this call. The time includes reading the body, so raise it if you relay a long download.',
+  );
   expect(tags).toEqual(['unhandled error']);
 });
 

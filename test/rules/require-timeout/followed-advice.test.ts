@@ -67,7 +67,7 @@ describe('the cautions of a timeout', () => {
     const load = 'async function load() { try { return await fetch(process.env.CATALOG); } catch { return undefined; } }';
     expect((await reported(`${load} export const list = await load();`)).messages).toEqual([expect.not.stringContaining('at start-up')]);
     expect((await reported(`${load} export const table = wrap({ load });`)).messages).toEqual([
-      expect.stringMatching(/reading the body\. Lower it[^.]*\.$/),
+      expect.stringMatching(/a long download\. Lower it[^.]*\.$/),
     ]);
   });
 
