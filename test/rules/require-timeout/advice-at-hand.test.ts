@@ -14,7 +14,7 @@ it.each([
   [true, 'const tell = ({ to }) => axios.post(to); await tell(job.data);'],
 ])('takes the address for that of a job (%s): %s', async (isSlow, body) => {
   const [finding = expect.unreachable()] = await findingsIn(`${IMPORTS} export async function handle(url, other, job) { ${body} }`);
-  expect([finding.fix?.includes('raise the timeout'), finding.suggestion]).toEqual([isSlow, undefined]);
+  expect([finding.fix?.includes('Raise the timeout'), finding.suggestion]).toEqual([isSlow, undefined]);
 });
 
 it.each([

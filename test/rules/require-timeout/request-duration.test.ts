@@ -69,7 +69,7 @@ const READ = "try { await axios.get('https://a.acme.dev/a'); } catch (error) { r
 const WRITE = "await axios.patch('https://b.acme.dev/b');";
 
 it.each([
-  [READ, 'closes up to 1 finding. Preview', 1],
+  [READ, 'closes up to 1 finding. Add --dry-run', 1],
   [WRITE, 'fallacies fix --unsafe ', 0],
   [READ + WRITE, 'closes up to 1 finding, or up to 2 with --unsafe.', 1],
 ])('check counts the edits for %s', async (body, line, safe) => {

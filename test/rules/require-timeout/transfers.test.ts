@@ -55,7 +55,7 @@ it.each([
     export async function run(input, out) { (await openStream(input)).pipe(out); }`;
   const text = await said({ pg: '8.23.1' }, code);
   expect(text).toContain('_timeout');
-  expect(text.includes('raise the timeout')).toBe(streams);
+  expect(text.includes('Raise the timeout')).toBe(streams);
   expect(text).not.toContain('healthy transfer');
 });
 
