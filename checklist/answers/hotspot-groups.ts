@@ -3,6 +3,7 @@ import type { Hotspot, Stakes } from '../../rules/shared/core/finding.ts';
 import { UNUSED_CODE_QUESTION } from '../../rules/shared/core/unused-code.ts';
 import { rankOf } from '../../rules/shared/hotspots/hotspot-sources.ts';
 import { compareStakes } from '../../rules/shared/harm/ranking.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import { comparePlaces, placeOf } from '../model/place.ts';
 import type { Review, ReviewedHotspot } from '../model/review.ts';
 
@@ -19,17 +20,13 @@ export interface HotspotGroup<T extends Hotspot = ReviewedHotspot> {
  * together, at their highest stakes. Callees can differ, so whatever offers one answer for a group must show every member.
  */
 export function groupHotspots<T extends Hotspot>(hotspots: readonly T[]): readonly HotspotGroup<T>[] {
-  const groups = new Map<string, [T, ...T[]]>();
   const order = (a: T, b: T): number => compareStakes(a, b) || comparePlaces(placeOf(a.location), placeOf(b.location));
   const stakesOfCause = new Map<string, Hotspot['stakes']>();
-  for (const hotspot of hotspots.toSorted(order)) {
+  const groups = groupBy(hotspots.toSorted(order), (hotspot) => {
     const { cause = hotspot.fingerprint } = hotspot;
     if (!stakesOfCause.has(cause)) stakesOfCause.set(cause, hotspot.stakes);
-    const key = [hotspot.source, stakesOfCause.get(cause), bareQuestion(hotspot)].join('\n');
-    const group = groups.get(key);
-    if (group) group.push(hotspot);
-    else groups.set(key, [hotspot]);
-  }
+    return [hotspot.source, stakesOfCause.get(cause), bareQuestion(hotspot)].join('\n');
+  });
   return [...groups.values()]
     .sort((a, b) => compareHotspots(a[0], b[0]) || b.length - a.length)
     .map((group) => ({ question: bareQuestion(group[0]), stakes: group[0].stakes ?? 'request', hotspots: group }));

@@ -1,3 +1,4 @@
+import { groupBy } from '../../src/base/group-by.ts';
 import { productNamed } from '../../src/models/index.ts';
 import type { DeadlineSite, FileSites, Location, RemoteLatency, RetryConstruct } from '../../src/link/program-facts.ts';
 import { listedEntries, type DependencyModel, type SystemModel } from '../../src/system/index.ts';
@@ -204,11 +205,7 @@ function affected({ failsWith }: DependencyModel, { services }: SystemModel): re
 }
 
 function indexBy<T>(items: readonly T[], locate: (item: T) => Location): (at: Location) => readonly T[] {
-  const index = new Map<string, readonly T[]>();
-  for (const item of items) {
-    const key = siteKey(locate(item));
-    index.set(key, [...(index.get(key) ?? []), item]);
-  }
+  const index = groupBy(items, (item) => siteKey(locate(item)));
   return (at) => index.get(siteKey(at)) ?? [];
 }
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../src/base/group-by.ts';
 import type {
   DeadlineSite,
   FileSites,
@@ -16,15 +17,9 @@ import { timeoutsOf } from './timeouts-of-dependency.ts';
 
 /** One row for each client that is made, and one for the ad-hoc calls of each function, and one for the calls of a library whose client is not seen. Sorted by library, name and place. */
 export function dependencyTable(sites: readonly FileSites[]): readonly Dependency[] {
-  const groups = new Map<string, [DeadlineSite, ...DeadlineSite[]]>();
-  for (const site of sites.flatMap((file) => file.deadlines).filter((one) => !handsOn(one))) {
-    const key = rowKey(site);
-    const group = groups.get(key);
-    if (group) group.push(site);
-    else groups.set(key, [site]);
-  }
+  const ownSites = sites.flatMap((file) => file.deadlines).filter((one) => !handsOn(one));
   const constructs = sites.flatMap((file) => file.retries);
-  const rows = [...groups.values()];
+  const rows = [...groupBy(ownSites, rowKey).values()];
   const callsOf = callsOfSites(sites);
   return [
     ...rows.map((group) => rowOf(group, { constructs, callsOf }, rows)),

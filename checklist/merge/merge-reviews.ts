@@ -1,4 +1,5 @@
 /** Joins stored reviews. It judges nothing again, except whether an acceptance has expired or work is overdue. */
+import { append } from '../../src/base/group-by.ts';
 import { assignmentOf } from '../answers/assignment.ts';
 import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
 import { placeOf } from '../model/place.ts';
@@ -135,10 +136,7 @@ function sharedDependencies(reports: readonly MergedReport[]): readonly SharedDe
   } of reports) {
     for (const policy of serviceDependencies) {
       if (policy.peer.endsWith('(unresolved)') || (service !== undefined && policy.service !== service)) continue;
-      const peer = commonPeerName(policy, rows);
-      const users = byPeer.get(peer) ?? [];
-      users.push({ label: prefix + policy.service, repository, policy });
-      byPeer.set(peer, users);
+      append(byPeer, commonPeerName(policy, rows), { label: prefix + policy.service, repository, policy });
     }
   }
   return [...byPeer]

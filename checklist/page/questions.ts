@@ -27,7 +27,7 @@ export function questionsOf(
   settlementOf: (id: string, at: Place) => Settlement,
 ): readonly PageQuestion[] {
   const answered = found.map((place) => ({ ...place, answer: place.hotspot ?? settlementOf(place.id, place.at) }));
-  const byQuestion = groupBy(answered, ({ kind, question }) => question ?? QUESTION_OF_KIND[kind]);
+  const byQuestion = groupBy(answered, ({ kind, question }): string => question ?? QUESTION_OF_KIND[kind]);
   return Object.entries<QuestionDefinition>(pageQuestions).flatMap(([id, { guideline, question, noun, hint }]): PageQuestion | [] => {
     const places = joined(byQuestion.get(id) ?? []);
     if (places.length === 0) return hint === undefined ? [] : { id, guideline, question, places, hint };

@@ -1,4 +1,5 @@
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import { siteKey } from '../model/place.ts';
 import { groupByCause, type Cause } from './root-cause.ts';
 
@@ -33,7 +34,7 @@ export function groupByFix(findings: readonly Finding[], judgements: readonly Ju
 }
 
 function byRetry(findings: readonly Finding[]): readonly Cause[] {
-  const groups = groupBy(findings, ({ rule, location }) => (RETRY_POLICY.has(rule) ? siteKey(location) : undefined));
+  const groups = causesBy(findings, ({ rule, location }) => (RETRY_POLICY.has(rule) ? siteKey(location) : undefined));
   return groups.map((group) => ({ ...group, shared: group.findings[0].location }));
 }
 
@@ -50,7 +51,7 @@ function byHelper(judgements: readonly Judgement[]): Grouping {
     return cause && `${LOCK_HELPER.has(finding.rule) ? 'lock' : finding.rule}\n${siteKey(cause)}`;
   };
   return (findings) =>
-    groupBy(findings, keyOf)
+    causesBy(findings, keyOf)
       .filter((group) => group.findings.length > 1 && !isPartOfFileGroup(group, findings))
       .map((group) => ({ ...group, shared: causeOf(group.findings[0]) ?? group.findings[0].location }));
 }
@@ -67,11 +68,11 @@ function bySharedFix(judgements: readonly Judgement[]): Grouping {
   for (const judgement of judgements) {
     if (judgement.sharedFix !== undefined) keys.set(idOf(judgement), `${judgement.rule}\n${judgement.sharedFix}`);
   }
-  return (findings) => groupBy(findings, (finding) => keys.get(idOf(finding)));
+  return (findings) => causesBy(findings, (finding) => keys.get(idOf(finding)));
 }
 
 function byAdviceInFile(findings: readonly Finding[]): readonly Cause[] {
-  return groupBy(findings, adviceKey);
+  return causesBy(findings, adviceKey);
 }
 
 /** A message's `what` names the call. The rest, its effect and its fix, must be the same. */
@@ -80,14 +81,6 @@ function adviceKey({ rule, messageId, location, message, why, fix = message }: F
 }
 
 /** Findings without a key are left out. */
-function groupBy(findings: readonly Finding[], keyOf: (finding: Finding) => string | undefined): readonly Cause[] {
-  const groups = new Map<string, [Finding, ...Finding[]]>();
-  for (const finding of findings) {
-    const key = keyOf(finding);
-    if (key === undefined) continue;
-    const group = groups.get(key);
-    if (group) group.push(finding);
-    else groups.set(key, [finding]);
-  }
-  return [...groups.values()].map((group) => ({ findings: group }));
+function causesBy(findings: readonly Finding[], keyOf: (finding: Finding) => string | undefined): readonly Cause[] {
+  return [...groupBy(findings, keyOf)].flatMap(([key, group]) => (key === undefined ? [] : { findings: group }));
 }

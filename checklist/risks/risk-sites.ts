@@ -1,6 +1,7 @@
 /** Joins failing evidence to the system: its service, the entry points that reach it, and its peer. */
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { overlaps } from '../../rules/shared/core/overlaps.ts';
+import { append } from '../../src/base/group-by.ts';
 import type { Location, RetryConstruct } from '../../src/link/index.ts';
 import type { CodeContext, PeerCall } from '../../src/recognisers/index.ts';
 import type { DependencyModel, Peer, ServiceModel } from '../../src/system/index.ts';
@@ -115,9 +116,7 @@ function indexCalls(services: readonly ServiceModel[]): ReadonlyMap<string, read
   const index = new Map<string, PeerCall[]>();
   for (const call of new Set(services.flatMap(({ calls }) => calls))) {
     for (const key of new Set([call.origin, call.location, call.client ?? call.location].map(keyOf))) {
-      const known = index.get(key);
-      if (known) known.push(call);
-      else index.set(key, [call]);
+      append(index, key, call);
     }
   }
   return index;

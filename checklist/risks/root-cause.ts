@@ -1,4 +1,5 @@
 import type { Finding } from '../../rules/shared/core/finding.ts';
+import { groupBy } from '../../src/base/group-by.ts';
 import type { Location } from '../../src/link/program-facts.ts';
 import { siteKey } from '../model/place.ts';
 
@@ -14,14 +15,7 @@ export interface Cause {
 
 /** In the order of their first findings. */
 export function groupByCause(findings: readonly Finding[]): readonly Cause[] {
-  const groups = new Map<string, [Finding, ...Finding[]]>();
-  for (const finding of findings) {
-    const key = causeKey(finding);
-    const group = groups.get(key);
-    if (group) group.push(finding);
-    else groups.set(key, [finding]);
-  }
-  return [...groups.values()].map((group) => {
+  return [...groupBy(findings, causeKey).values()].map((group) => {
     const shared = group[0].related[0]?.location;
     return group.length > 1 && shared ? { findings: group, shared } : { findings: group };
   });

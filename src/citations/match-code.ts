@@ -1,4 +1,5 @@
 /** Recognises digested code within one file, and tells it from its copies. */
+import { groupBy } from '../base/group-by.ts';
 import { hash, type CodeDigest } from './digest.ts';
 import type { Outline, TokenRange, Unit } from './outline/outline.ts';
 
@@ -76,14 +77,8 @@ function runsOfLength(outline: Outline, length: number): ReadonlyMap<string, rea
   const ends = new Set(outline.units.map(({ end }) => end));
   const fitting = outline.units.filter(({ start, end }) => end <= start + length && ends.has(start + length));
   const runs = [...new Map(fitting.map((unit) => [unit.start, { ...unit, end: unit.start + length }])).values()];
-  const byHash = new Map<string, Unit[]>();
-  for (const run of runs.sort((a, b) => a.start - b.start)) {
-    const code = hash(textsIn(outline, run), CODE_HASH);
-    const same = byHash.get(code) ?? [];
-    same.push(run);
-    byHash.set(code, same);
-  }
-  return byHash;
+  runs.sort((a, b) => a.start - b.start);
+  return groupBy(runs, (run) => hash(textsIn(outline, run), CODE_HASH));
 }
 
 function hasScope({ scope }: Unit, digest: CodeDigest): boolean {

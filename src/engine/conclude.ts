@@ -1,5 +1,6 @@
 import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
 import type { FileContext, Finding, Judgement } from '../../rules/shared/core/finding.ts';
+import { groupBy } from '../base/group-by.ts';
 import { suggestionFor, type EditSettings } from '../edit/index.ts';
 import type { InputWarning } from './result.ts';
 import type { SourceFile } from './facts-cache.ts';
@@ -25,7 +26,7 @@ export function conclude(
   world: World,
   settingsOf: (path: string) => EditSettings,
 ): Conclusion {
-  const shown = groupByPath(oneForEachCause(judged.flatMap(({ judgements }) => judgements).sort(byPlace)));
+  const shown = groupBy(oneForEachCause(judged.flatMap(({ judgements }) => judgements).sort(byPlace)), ({ location }) => location.path);
   const files = judged.map((one): Conclusion => {
     const file = world.sources.file(one.path);
     if (file === undefined) return { findings: [], warnings: [] };
@@ -67,14 +68,4 @@ function concludeFile(
   const problems = suppressions.problems(ran).filter(({ kind }) => kind !== 'covers-nothing' || !world.faults.has(path));
   const warnings = [syntaxWarning(path, file.facts), ...problems.map(suppressionWarning)];
   return { findings, warnings: warnings.filter((warning) => warning !== undefined) };
-}
-
-function groupByPath(judgements: readonly Judgement[]): ReadonlyMap<string, readonly Judgement[]> {
-  const byPath = new Map<string, Judgement[]>();
-  for (const judgement of judgements) {
-    const list = byPath.get(judgement.location.path);
-    if (list) list.push(judgement);
-    else byPath.set(judgement.location.path, [judgement]);
-  }
-  return byPath;
 }

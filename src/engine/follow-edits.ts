@@ -1,5 +1,6 @@
 /** Pairs findings or hotspots by what only the sources of both versions show: that code left a file, or that a client was edited. */
 import type { Traits } from '../../rules/shared/core/finding.ts';
+import { append } from '../base/group-by.ts';
 import { remembering } from '../base/memoise-by-key.ts';
 import { pair, significantTokens, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
@@ -125,12 +126,7 @@ function scopesByDestination(file: SourceFile): ReadonlyMap<string, readonly str
   const known = indexes.get(file);
   if (known !== undefined) return known;
   const index = new Map<string, string[]>();
-  for (const call of file.facts.calls) {
-    const destination = destinationOf(file, call);
-    const scopes = index.get(destination) ?? [];
-    scopes.push(scopeAt(file, call.span[0]));
-    index.set(destination, scopes);
-  }
+  for (const call of file.facts.calls) append(index, destinationOf(file, call), scopeAt(file, call.span[0]));
   indexes.set(file, index);
   return index;
 }

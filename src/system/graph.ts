@@ -1,4 +1,5 @@
 /** Synchronous calls between services: their routes, and how a failure spreads along them. */
+import { append } from '../base/group-by.ts';
 import { isSameEntry } from './entry-points.ts';
 import type { Connection, DependencyModel, EntryModel, Hop, ServiceModel, ServiceRequest } from './model.ts';
 import { isAmbiguous, routesCalled } from './routes.ts';
@@ -58,11 +59,7 @@ function hopsByRoute(hops: readonly Hop[]): ReadonlyMap<EntryModel, readonly Hop
   if (known !== undefined) return known;
   const index = new Map<EntryModel, Hop[]>();
   for (const hop of hops) {
-    for (const route of hop.routes) {
-      const arriving = index.get(route) ?? [];
-      arriving.push(hop);
-      index.set(route, arriving);
-    }
+    for (const route of hop.routes) append(index, route, hop);
   }
   indexes.set(hops, index);
   return index;

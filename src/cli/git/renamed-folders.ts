@@ -1,4 +1,5 @@
 /** Finds the folders that were renamed or moved since a commit, by the files that left one place and appeared in another. */
+import { append } from '../../base/group-by.ts';
 import { discoverFiles, type DiskHost } from '../../discover/index.ts';
 
 /** Both end with a slash, or are empty for the root. */
@@ -33,11 +34,7 @@ export function renamedFolders(base: DiskHost, current: DiskHost): readonly Rena
 function bySuffix(files: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   for (const file of files) {
-    for (const suffix of suffixesOf(file)) {
-      const known = found.get(suffix) ?? [];
-      known.push(file);
-      found.set(suffix, known);
-    }
+    for (const suffix of suffixesOf(file)) append(found, suffix, file);
   }
   return found;
 }

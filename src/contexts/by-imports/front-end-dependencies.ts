@@ -1,5 +1,6 @@
 /** Finds workspace packages that only front ends depend on. */
 import type { FileContext } from '../../../rules/shared/core/finding.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Package } from '../packages.ts';
 
 interface FileWithContext {
@@ -12,13 +13,7 @@ interface FileWithContext {
  * anywhere, and so are packages that serve requests themselves.
  */
 export function inFrontEndDependencies(packageOf: (path: string) => Package, files: readonly FileWithContext[]): readonly string[] {
-  const filesByPackage = new Map<Package, FileWithContext[]>();
-  for (const file of files) {
-    const pkg = packageOf(file.path);
-    const packageFiles = filesByPackage.get(pkg);
-    if (packageFiles === undefined) filesByPackage.set(pkg, [file]);
-    else packageFiles.push(file);
-  }
+  const filesByPackage = groupBy(files, ({ path }) => packageOf(path));
   const has = (pkg: Package, context: FileContext): boolean => filesByPackage.get(pkg)?.some((file) => file.context === context) === true;
   const candidates = new Set([...filesByPackage.keys()].filter((pkg) => has(pkg, 'server')));
   const serves = (pkg: Package): boolean =>

@@ -1,4 +1,5 @@
 /** Reclassifies server files that only browser code, only tools or only end-to-end tests import. */
+import { append } from '../../base/group-by.ts';
 import type { ModuleBinder } from '../../link/index.ts';
 import { isRenderOnly, type ImportFacts, type Importing } from './import-facts.ts';
 import { importsOnlyTypes } from './imported-for-types.ts';
@@ -94,9 +95,7 @@ export function importersOf(
     const { path } = file;
     const resolution = binder.resolve(path, specifier);
     if (resolution.kind !== 'file' || !movable.has(resolution.path) || resolution.path === path) continue;
-    const paths = importers.get(resolution.path) ?? [];
-    paths.push(isRenderOnly(file, specifier) ? RENDERING_IMPORTER : path);
-    importers.set(resolution.path, paths);
+    append(importers, resolution.path, isRenderOnly(file, specifier) ? RENDERING_IMPORTER : path);
   }
   return importers;
 }
@@ -113,13 +112,7 @@ function importsByName(files: readonly Importing[]): ReadonlyMap<string, readonl
   const known = importsOfAll.get(files);
   if (known !== undefined) return known;
   const byName = new Map<string, Import[]>();
-  for (const file of files)
-    for (const specifier of file.importFacts.imports) {
-      const name = nameOf(specifier);
-      const list = byName.get(name);
-      if (list) list.push({ file, specifier });
-      else byName.set(name, [{ file, specifier }]);
-    }
+  for (const file of files) for (const specifier of file.importFacts.imports) append(byName, nameOf(specifier), { file, specifier });
   importsOfAll.set(files, byName);
   return byName;
 }

@@ -1,6 +1,7 @@
 /** Reverse indexes of one file, for questions that are asked of many values and would otherwise scan the file each time. */
 import type { CallEvent, FileFacts, ValueId } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
+import { append } from './group-by.ts';
 import type { FileUnit } from './unit.ts';
 
 /** Declares an index that is built on first use. Its entries keep the order in which they are added. */
@@ -10,9 +11,7 @@ export function defineLookup<K, V>(
   const indexOf = defineLocalQuery((facts: FileFacts): ReadonlyMap<K, readonly V[]> => {
     const index = new Map<K, V[]>();
     build(facts, (key, entry) => {
-      const entries = index.get(key);
-      if (entries === undefined) index.set(key, [entry]);
-      else entries.push(entry);
+      append(index, key, entry);
     });
     return index;
   });

@@ -2,6 +2,7 @@
 import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import type { Program } from '../values/program.ts';
+import { append } from './group-by.ts';
 import { membersAsWritten } from './written-members.ts';
 import type { FileUnit } from './unit.ts';
 import { walk } from './walk.ts';
@@ -34,10 +35,7 @@ export function usesOfValue(unit: FileUnit, id: ValueId | undefined): readonly U
 function collect(unit: FileUnit): Uses {
   const uses = new Map<ValueId, Use[]>();
   const add = (id: ValueId | undefined, use: Use) => {
-    if (id === undefined) return;
-    const list = uses.get(id);
-    if (list) list.push(use);
-    else uses.set(id, [use]);
+    if (id !== undefined) append(uses, id, use);
   };
   unit.facts.values.forEach((value, by) => {
     ofValue(unit, value, by, add);

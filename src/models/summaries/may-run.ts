@@ -3,7 +3,7 @@ import { callersOf, defineUnitSearch, factsOf, filePosition, functionOf, isFileL
 import type { FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { HOOK_NAME } from '../../link/heuristics/index.ts';
-import { usesIn, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { groupBy, usesIn, usesOfValue, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 
@@ -41,13 +41,6 @@ function hasUnresolvedUse(program: Program, fn: FunctionRef): boolean {
 
 const unitsUsing = defineUnitSearch((unit) => usedValuesByWord(unit).keys());
 
-const usedValuesByWord = defineLocalQuery((unit: FileUnit): ReadonlyMap<string | undefined, readonly ValueId[]> => {
-  const byWord = new Map<string | undefined, ValueId[]>();
-  for (const id of usesIn(unit).keys()) {
-    const word = unit.identifier(id);
-    const ids = byWord.get(word) ?? [];
-    ids.push(id);
-    byWord.set(word, ids);
-  }
-  return byWord;
-});
+const usedValuesByWord = defineLocalQuery((unit: FileUnit): ReadonlyMap<string | undefined, readonly ValueId[]> =>
+  groupBy([...usesIn(unit).keys()], (id) => unit.identifier(id)),
+);

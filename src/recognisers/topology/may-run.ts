@@ -93,10 +93,7 @@ const mentionsIn = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<string, r
   const index = new Map<string, Span[]>();
   for (const value of facts.values.filter((one) => one.kind === 'import' || one.kind === 'member')) {
     const name = value.kind === 'import' ? value.name : value.property;
-    if (typeof name !== 'string') continue;
-    const spans = index.get(name) ?? [];
-    spans.push(value.span);
-    index.set(name, spans);
+    if (typeof name === 'string') append(index, name, value.span);
   }
   return index;
 });

@@ -1,4 +1,5 @@
 /** Which values a file puts into named fields, in object literals and by assignment. */
+import { append } from '../../../base/group-by.ts';
 import { snakeCase } from '../../../link/heuristics/index.ts';
 import type { FileUnit, FunctionId, Span, ValueId } from '../../../link/ir/index.ts';
 import { defineLocalQuery } from '../../../link/query/index.ts';
@@ -37,11 +38,7 @@ export const assignedFieldsIn = defineLocalQuery((unit: FileUnit): readonly Fiel
 /** The values that the file writes to each field name, in either form. */
 export const valuesByField = defineLocalQuery((unit: FileUnit): ReadonlyMap<string, readonly ValueId[]> => {
   const byField = new Map<string, ValueId[]>();
-  for (const { key, value } of [...literalFieldsIn(unit), ...assignedFieldsIn(unit)]) {
-    const values = byField.get(key);
-    if (values === undefined) byField.set(key, [value]);
-    else values.push(value);
-  }
+  for (const { key, value } of [...literalFieldsIn(unit), ...assignedFieldsIn(unit)]) append(byField, key, value);
   return byField;
 });
 

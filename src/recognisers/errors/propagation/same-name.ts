@@ -1,6 +1,6 @@
 /** Finds candidates for a method on an unresolved receiver, `models.users.loadByEmail(mail)`, among the project's functions by name. */
 import { DATA_ACCESS_SUFFIX, isTestOrMockPath } from '../../../link/heuristics/index.ts';
-import { isUsedAsPromise, methodCalls, type FileUnit } from '../../../link/ir/index.ts';
+import { append, isUsedAsPromise, methodCalls, type FileUnit } from '../../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery, limits } from '../../../link/query/index.ts';
 import type { Callee, CallRef, Program } from '../../../link/values/index.ts';
 import type { DeclaredFunction } from './calls.ts';
@@ -45,11 +45,7 @@ const functionsByName = defineQuery(
     const byName = new Map<string | undefined, DeclaredFunction[]>();
     for (const path of program.files ?? []) {
       const unit = isTestOrMockPath(path) ? undefined : program.unit(path);
-      for (const fn of unit ? functionsWithCompoundName(unit) : []) {
-        const group = byName.get(fn.facts.name);
-        if (group) group.push(fn);
-        else byName.set(fn.facts.name, [fn]);
-      }
+      for (const fn of unit ? functionsWithCompoundName(unit) : []) append(byName, fn.facts.name, fn);
     }
     return byName;
   },
