@@ -1,7 +1,7 @@
 /** Compares the worst-case duration of each entry point with the time limits of its callers and its platform. */
 import { duration } from '../../rules/shared/core/define-rule.ts';
 import type { Finding } from '../../rules/shared/core/finding.ts';
-import { groupBy } from '../../src/base/group-by.ts';
+import { firstOfEach } from '../../src/base/group-by.ts';
 import type { EntryModel, ServiceModel, TimeLimit } from '../../src/system/index.ts';
 import { riskOfRule, type RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey, placeOf, siteKey } from '../model/place.ts';
@@ -47,7 +47,7 @@ function atCause(site: Evidence, { waitsFor }: EntryModel, untimed: ReadonlyMap<
 }
 
 function onceForEachCause(sites: readonly Evidence[]): readonly Evidence[] {
-  return [...groupBy(sites, (site) => site.fingerprint ?? `${lineKey(site)} ${site.note}`).values()].map(([first]) => first);
+  return firstOfEach(sites, (site) => site.fingerprint ?? `${lineKey(site)} ${site.note}`);
 }
 
 /** Like `timeLimits`, but a call without a timeout is unknown, because there is no inner timeout to compare. */

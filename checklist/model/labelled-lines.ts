@@ -1,4 +1,4 @@
-import { groupBy } from '../../src/base/group-by.ts';
+import { firstOfEach, groupBy } from '../../src/base/group-by.ts';
 import { lineKey, placeOf } from './place.ts';
 import type { LabelledLine } from './review-page.ts';
 
@@ -12,5 +12,5 @@ export function joinLines(lines: readonly LabelledLine[], further: readonly Labe
   const joined = [...groupBy(lines, lineKey).values()].map((same) =>
     labelled(same[0], [...new Set(same.map(({ label }) => label))].join('; ')),
   );
-  return [...groupBy([...joined, ...further], lineKey).values()].map(([first]) => first);
+  return firstOfEach([...joined, ...further], lineKey);
 }

@@ -3,7 +3,7 @@
  * `v2.OPEN.ANSWERED.TRACES`, where each part is a run of tokens of equal length. `v1` has no traces. No token depends on a line number.
  */
 import { hash } from 'node:crypto';
-import { groupBy } from '../../src/base/group-by.ts';
+import { firstOfEach, groupBy } from '../../src/base/group-by.ts';
 import { namesSite } from '../answers/dismissals.ts';
 import { riskOfRule } from '../guidelines/risk-kinds.ts';
 import type { Evidence, QuestionPlace, Review, TriageEntry } from '../model/review.ts';
@@ -129,7 +129,7 @@ function listedIn(review: Review): Listed {
   const accepted = review.guidelines
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .filter(({ verdict, risk }) => verdict === 'accepted' && risk !== undefined);
-  const acceptedOnce = [...groupBy(accepted, (site) => `${siteToken(site)} ${placeKey(site)}`).values()].map(([first]) => first);
+  const acceptedOnce = firstOfEach(accepted, (site) => `${siteToken(site)} ${placeKey(site)}`);
   const { reviewerRisks = [], closedRisks = [] } = review;
   return {
     open: [

@@ -2,7 +2,7 @@
 import type { Finding } from '../../rules/shared/core/finding.ts';
 import { compareUrgency } from '../../rules/shared/harm/ranking.ts';
 import { adviceOf } from '../../src/base/advice.ts';
-import { groupBy } from '../../src/base/group-by.ts';
+import { firstOfEach, groupBy } from '../../src/base/group-by.ts';
 import { joinLines, labelled } from '../model/labelled-lines.ts';
 import { lineKey, placeOf } from '../model/place.ts';
 import type { Evidence, PageProblem, ProblemPlace, QuestionPlace, Review, SystemRisk } from '../model/review.ts';
@@ -79,7 +79,7 @@ function rowKey({ at, text, ignored }: ProblemPlace): string {
 
 /** Sites on one line that read alike are printed once. */
 export function distinctRows<T extends ProblemPlace>(places: readonly T[]): readonly T[] {
-  return [...groupBy(places, rowKey).values()].map(([first]) => first);
+  return firstOfEach(places, rowKey);
 }
 
 /** The most harmful first. A place that fails several items counts once, in the words of the rule whose fix is printed. */

@@ -1,5 +1,5 @@
 /** The chains of services that one request passes through. */
-import { groupBy } from '../base/group-by.ts';
+import { firstOfEach, groupBy } from '../base/group-by.ts';
 import type { ChainModel, EntryModel, Hop } from './model.ts';
 
 /** Sequences of services tried from each edge. Finding the longest path in a dense graph takes exponential time. */
@@ -18,7 +18,7 @@ export function chainsOf(all: readonly Hop[]): readonly ChainModel[] {
     return edges.flatMap((first) => chainsFrom(first, byService));
   });
   const keyOf = (chain: ChainModel): string => (chain.cycle ? [...new Set(chain.services)].sort().join('\n') : textOf(chain));
-  const distinct = [...groupBy(found, keyOf).values()].map(([first]) => first);
+  const distinct = firstOfEach(found, keyOf);
   const isPartOf = (chain: ChainModel, other: ChainModel): boolean =>
     other !== chain && (chain.inferred || !other.inferred) && textOf(other).includes(textOf(chain));
   return distinct

@@ -1,6 +1,6 @@
 /** Chooses the hotspots that a default run shows. */
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { firstOfEach, groupBy } from '../../base/group-by.ts';
 
 const SHOWN = 3;
 
@@ -22,8 +22,8 @@ export function firstHotspots(hotspots: readonly ReviewedHotspot[]): readonly Gr
     if (source === 'keyless-payment' || repeats?.kind === 'payment') return 0;
     return source === 'unknown-fanout' ? 1 : 2;
   };
-  const distinct = [...groupBy(groupByCause(hotspots), ([{ question }]) => question).values()].map(([first]) => first);
-  const ordered = distinct.sort((a, b) => tierOf(a) - tierOf(b));
+  const distinct = firstOfEach(groupByCause(hotspots), ([{ question }]) => question);
+  const ordered = distinct.toSorted((a, b) => tierOf(a) - tierOf(b));
   const firstOfLast = ordered.findIndex((group) => tierOf(group) === 3);
   return ordered.slice(0, firstOfLast < 0 ? SHOWN : Math.min(SHOWN, firstOfLast + 1));
 }
