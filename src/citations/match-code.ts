@@ -1,5 +1,6 @@
 /** Recognises digested code within one file, and tells it from its copies. */
 import { groupBy } from '../base/group-by.ts';
+import { memoByOwner, oncePerObject } from '../base/memoise-by-key.ts';
 import { hash, type CodeDigest } from './digest.ts';
 import type { Outline, TokenRange, Unit } from './outline/outline.ts';
 
@@ -44,14 +45,10 @@ function inRenamedScope(outline: Outline, inFile: readonly Unit[], digest: CodeD
 
 /** The outermost units whose scope has this hash, in source order. */
 export function unitsInScope(outline: Outline, scope: string): readonly Unit[] {
-  const byScope = SCOPES.get(outline) ?? groupByScope(outline);
-  SCOPES.set(outline, byScope);
-  return byScope.get(scope) ?? [];
+  return groupByScope(outline).get(scope) ?? [];
 }
 
-const SCOPES = new WeakMap<Outline, ReadonlyMap<string, readonly Unit[]>>();
-
-function groupByScope({ units }: Outline): ReadonlyMap<string, readonly Unit[]> {
+const groupByScope = oncePerObject(({ units }: Outline): ReadonlyMap<string, readonly Unit[]> => {
   const byScope = new Map<string, Unit[]>();
   for (const unit of units.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
     const scope = hash(unit.scope, SCOPE_HASH);
@@ -60,17 +57,14 @@ function groupByScope({ units }: Outline): ReadonlyMap<string, readonly Unit[]> 
     byScope.set(scope, outermost);
   }
   return byScope;
-}
+});
 
 /** By outline, by length in tokens, and by hash. A batch of citations asks each file about the same few lengths. */
-const RUNS = new WeakMap<Outline, Map<number, ReadonlyMap<string, readonly Unit[]>>>();
+const RUNS = memoByOwner<ReadonlyMap<string, readonly Unit[]>>();
 
 /** The runs of whole units that have this content, in source order. Each has the scope of its first unit. */
 function occurrences(outline: Outline, { code, length }: Pick<CodeDigest, 'code' | 'length'>): readonly Unit[] {
-  const byLength = RUNS.get(outline) ?? new Map<number, ReadonlyMap<string, readonly Unit[]>>();
-  const byHash = byLength.get(length) ?? runsOfLength(outline, length);
-  RUNS.set(outline, byLength.set(length, byHash));
-  return byHash.get(code) ?? [];
+  return RUNS(outline, length, () => runsOfLength(outline, length)).get(code) ?? [];
 }
 
 function runsOfLength(outline: Outline, length: number): ReadonlyMap<string, readonly Unit[]> {

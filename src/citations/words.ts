@@ -1,4 +1,5 @@
 /** Words survive formatting and need no parser, so they select the few files that are worth parsing. */
+import { oncePerObject } from '../base/memoise-by-key.ts';
 import { SHORT_HASH } from './digest.ts';
 import type { Token } from './outline/outline.ts';
 
@@ -51,10 +52,4 @@ export function wordCounter(text: string): (sample: readonly string[]) => number
 }
 
 /** One sample is put to every file of a repository. */
-const VALUES = new WeakMap<readonly string[], readonly number[]>();
-
-function valuesOf(sample: readonly string[]): readonly number[] {
-  let values = VALUES.get(sample);
-  if (values === undefined) VALUES.set(sample, (values = sample.map((word) => Number.parseInt(word, 16))));
-  return values;
-}
+const valuesOf = oncePerObject((sample: readonly string[]): readonly number[] => sample.map((word) => Number.parseInt(word, 16)));

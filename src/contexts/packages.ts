@@ -1,5 +1,6 @@
 /** Describes each package by its manifest: server or browser, application or library, and how it is started. */
 import { directoryOf } from '../base/directory-of.ts';
+import { remembering } from '../base/memoise-by-key.ts';
 import { isWorkspaceRoot } from '../base/workspace-root.ts';
 import { serverConventions } from '../catalog/index.ts';
 import { readProject, serverFoldersOf } from '../conventions/index.ts';
@@ -73,16 +74,10 @@ const TYPE_FIELDS = ['types', 'typings'];
 
 /** Returns a cached lookup of a directory's package: the nearest manifest that has dependencies. */
 export function readPackages(host: ContextHost): (directory: string) => Package {
-  const known = new Map<string, Package>();
   const commandsOf = readDeployedCommands(host);
-  function find(directory: string): Package {
-    let pkg = known.get(directory);
-    if (pkg === undefined) {
-      pkg = readPackage(host, directory, commandsOf) ?? (directory === '' ? NO_PACKAGE : find(directoryOf(directory)));
-      known.set(directory, pkg);
-    }
-    return pkg;
-  }
+  const find = remembering(
+    (directory): Package => readPackage(host, directory, commandsOf) ?? (directory === '' ? NO_PACKAGE : find(directoryOf(directory))),
+  );
   return find;
 }
 

@@ -1,5 +1,6 @@
 /** Matches a file against the server conventions of the projects around it. */
 import { directoryOf } from '../base/directory-of.ts';
+import { remembering } from '../base/memoise-by-key.ts';
 import { readProject, serverFoldersOf, type ConventionHost, type ServerFolder } from './server-folders.ts';
 
 export interface ServerPlace extends ServerFolder {
@@ -22,19 +23,13 @@ const EXTENSION = /\.[cm]?[jt]sx?$/;
 
 /** Each directory is read once. */
 export function readServerPlaces(host: ConventionHost): ServerPlaces {
-  const known = new Map<string, readonly ServerFolder[]>();
-  function foldersAround(directory: string): readonly ServerFolder[] {
-    let folders = known.get(directory);
-    if (folders === undefined) {
-      const project = readProject(host, directory);
-      const outer = directory === '' ? [] : foldersAround(directoryOf(directory));
-      // A framework serves only its own package, while a platform's function may be a package.
-      const inherited = project.dependencies.length > 0 ? outer.filter(({ convention }) => convention.kind === 'platform') : outer;
-      folders = [...serverFoldersOf(host, project), ...inherited];
-      known.set(directory, folders);
-    }
-    return folders;
-  }
+  const foldersAround = remembering((directory): readonly ServerFolder[] => {
+    const project = readProject(host, directory);
+    const outer = directory === '' ? [] : foldersAround(directoryOf(directory));
+    // A framework serves only its own package, while a platform's function may be a package.
+    const inherited = project.dependencies.length > 0 ? outer.filter(({ convention }) => convention.kind === 'platform') : outer;
+    return [...serverFoldersOf(host, project), ...inherited];
+  });
   return (path, text = '') => {
     if (!EXTENSION.test(path)) return [];
     const places = foldersAround(directoryOf(path)).flatMap((folder) => placeIn(folder, path, text) ?? []);

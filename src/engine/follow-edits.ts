@@ -1,7 +1,7 @@
 /** Pairs findings or hotspots by what only the sources of both versions show: that code left a file, or that a client was edited. */
 import type { Traits } from '../../rules/shared/core/finding.ts';
 import { append } from '../base/group-by.ts';
-import { remembering } from '../base/memoise-by-key.ts';
+import { oncePerObject, remembering } from '../base/memoise-by-key.ts';
 import { pair, significantTokens, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { extract, spansAround } from '../extract/index.ts';
@@ -120,16 +120,11 @@ export function destinationOf(file: SourceFile, call: CallEvent): string {
   return address.includes('/') ? address : text;
 }
 
-const indexes = new WeakMap<SourceFile, ReadonlyMap<string, readonly string[]>>();
-
-function scopesByDestination(file: SourceFile): ReadonlyMap<string, readonly string[]> {
-  const known = indexes.get(file);
-  if (known !== undefined) return known;
+const scopesByDestination = oncePerObject((file: SourceFile): ReadonlyMap<string, readonly string[]> => {
   const index = new Map<string, string[]>();
   for (const call of file.facts.calls) append(index, destinationOf(file, call), scopeAt(file, call.span[0]));
-  indexes.set(file, index);
   return index;
-}
+});
 
 function haveOtherUrls(...sites: readonly Site[]): boolean {
   const addresses = sites.map(({ file, call }) => (call === undefined ? '' : callTarget(file, call).address));

@@ -1,21 +1,13 @@
+import { groupBy } from '../base/group-by.ts';
 import type { Evidence, Kind, LibraryFacts, LockFacts, LockTtl, Operation, RetryFacts } from '../catalog/index.ts';
 import type { ClientSetting, PlaceOfTime, Settings } from '../settings/index.ts';
 
 /** Converts the clients, wrappers, retry helpers and locks of the `clients` setting into catalog entries. */
 export function ownLibraries({ clients, file = 'the settings' }: Settings): readonly LibraryFacts[] {
-  let known = converted.get(clients);
-  if (known === undefined)
-    converted.set(
-      clients,
-      (known = [...new Set(clients.map(({ module }) => module))].map((module) =>
-        libraryOf(
-          module,
-          clients.filter((client) => client.module === module),
-          file,
-        ),
-      )),
-    );
-  return known;
+  const libraries =
+    converted.get(clients) ?? [...groupBy(clients, ({ module }) => module)].map(([module, own]) => libraryOf(module, own, file));
+  converted.set(clients, libraries);
+  return libraries;
 }
 
 const converted = new WeakMap<readonly ClientSetting[], readonly LibraryFacts[]>();

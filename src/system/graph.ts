@@ -1,5 +1,6 @@
 /** Synchronous calls between services: their routes, and how a failure spreads along them. */
 import { append } from '../base/group-by.ts';
+import { oncePerObject } from '../base/memoise-by-key.ts';
 import { isSameEntry } from './entry-points.ts';
 import type { Connection, DependencyModel, EntryModel, Hop, ServiceModel, ServiceRequest } from './model.ts';
 import { isAmbiguous, routesCalled } from './routes.ts';
@@ -52,15 +53,10 @@ export function hopsLeadingTo(entries: Iterable<EntryModel>, hops: readonly Hop[
   return [...leading];
 }
 
-const indexes = new WeakMap<readonly Hop[], ReadonlyMap<EntryModel, readonly Hop[]>>();
-
-function hopsByRoute(hops: readonly Hop[]): ReadonlyMap<EntryModel, readonly Hop[]> {
-  const known = indexes.get(hops);
-  if (known !== undefined) return known;
+const hopsByRoute = oncePerObject((hops: readonly Hop[]): ReadonlyMap<EntryModel, readonly Hop[]> => {
   const index = new Map<EntryModel, Hop[]>();
   for (const hop of hops) {
     for (const route of hop.routes) append(index, route, hop);
   }
-  indexes.set(hops, index);
   return index;
-}
+});

@@ -4,7 +4,7 @@ import ts from 'typescript';
 const STORING = [ts.SyntaxKind.EqualsToken, ts.SyntaxKind.QuestionQuestionEqualsToken, ts.SyntaxKind.BarBarEqualsToken];
 
 /** Our memoisers, and any class of ours. */
-const KEEPS_RESULTS = /^(?:defineLocalQuery|definePreceding|remembering|(?!Map$|Set$|Number$|String$|Boolean$)[A-Z]\w+)$/;
+const KEEPS_RESULTS = /^(?:defineLocalQuery|definePreceding|remembering|oncePerObject|(?!Map$|Set$|Number$|String$|Boolean$)[A-Z]\w+)$/;
 
 function targetOf(node: ts.Node): ts.Node | undefined {
   if (ts.isBinaryExpression(node)) return STORING.includes(node.operatorToken.kind) ? node.left : undefined;

@@ -1,5 +1,6 @@
 /** A problem has one entry, with one `dismissed`. If its places were dismissed for different reasons, each has its own as its note. */
 import type { Citation } from '../../../checklist/index.ts';
+import { memoByOwner } from '../../base/memoise-by-key.ts';
 import type { Citations } from '../../citations/index.ts';
 import { explicitPlaces, type EntryValues } from '../index.ts';
 
@@ -35,20 +36,16 @@ interface LineToday {
   readonly hasChanged: boolean;
 }
 
-const TODAY = new WeakMap<Citations, Map<string, LineToday>>();
+const TODAY = memoByOwner<LineToday>();
 
 /** Remembered, since each place of a problem is compared with every other. */
 export function lineToday(place: Citation, citations: Citations): LineToday {
-  const known = TODAY.get(citations) ?? new Map<string, LineToday>();
   const id = [place.path, place.line, place.digest].join('\n');
-  let today = known.get(id);
-  if (today === undefined) {
+  return TODAY(citations, id, () => {
     const { path, line, status, lost } = citations.resolve(place);
     // The line of lost code may now hold another place.
-    today = { key: lost ? id : `${path}:${line}`, hasChanged: status === 'stale' || status === 'unverifiable' };
-    TODAY.set(citations, known.set(id, today));
-  }
-  return today;
+    return { key: lost ? id : `${path}:${line}`, hasChanged: status === 'stale' || status === 'unverifiable' };
+  });
 }
 
 /** A draft dismisses nothing, and neither does an entry with one changed place. */

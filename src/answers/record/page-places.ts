@@ -10,6 +10,7 @@ import {
   type Review,
 } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { oncePerObject } from '../../base/memoise-by-key.ts';
 import { subjectOfPlace, type Citations, type Subject } from '../../citations/index.ts';
 import { formatPlace } from '../index.ts';
 
@@ -31,28 +32,21 @@ interface Answerable extends Subject {
   readonly restsOn: readonly CitedLines[];
 }
 
-const ANSWERABLE = new WeakMap<Review, ReadonlyMap<string, Answerable>>();
-
 /** Every hotspot and every other place, by its id. */
-export function answerableCode(review: Review): ReadonlyMap<string, Answerable> {
-  let byId = ANSWERABLE.get(review);
-  if (byId === undefined) {
-    const hotspots = review.guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
-    const workers = groupBy(review.workers ?? [], ({ at }) => formatPlace(at));
-    const answerable = (subject: Subject, also: readonly CitedLines[]): readonly [string, Answerable] => {
-      const { path, start } = subject.location;
-      const ofWorkers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(workerLines) ?? [];
-      return [subject.fingerprint, { ...subject, restsOn: [...also, ...ofWorkers] }];
-    };
-    // A hotspot replaces its place, whose `also` has the lines of the other members too.
-    byId = new Map([
-      ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), [...place.also, ...(place.lines ?? [])])),
-      ...hotspots.map((one) => answerable(one, one.repeats ? [{ path: one.repeats.location.path, ...one.repeats.location.start }] : [])),
-    ]);
-    ANSWERABLE.set(review, byId);
-  }
-  return byId;
-}
+export const answerableCode = oncePerObject((review: Review): ReadonlyMap<string, Answerable> => {
+  const hotspots = review.guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
+  const workers = groupBy(review.workers ?? [], ({ at }) => formatPlace(at));
+  const answerable = (subject: Subject, also: readonly CitedLines[]): readonly [string, Answerable] => {
+    const { path, start } = subject.location;
+    const ofWorkers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(workerLines) ?? [];
+    return [subject.fingerprint, { ...subject, restsOn: [...also, ...ofWorkers] }];
+  };
+  // A hotspot replaces its place, whose `also` has the lines of the other members too.
+  return new Map([
+    ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), [...place.also, ...(place.lines ?? [])])),
+    ...hotspots.map((one) => answerable(one, one.repeats ? [{ path: one.repeats.location.path, ...one.repeats.location.start }] : [])),
+  ]);
+});
 
 /** The code of each id, and then the other functions that each rests on. A place that has no code to digest is cited by its line. */
 export function citePlace(ids: readonly string[], review: Review, citations: Citations): readonly Citation[] {
@@ -82,8 +76,6 @@ export function riskDefaults(id: string, review: Review): RiskDefaults {
   return { reason: `Raised by the question "${question.question}"`, ...(item && { item }) };
 }
 
-const CURRENT_IDS = new WeakMap<Review, ReadonlyMap<string, string>>();
-
 /** A renamed file or function changes fingerprints, which the review follows through the cited code. */
 export function currentId(recorded: string, review: Review | undefined): string {
   return (review && currentIds(review).get(recorded)) ?? recorded;
@@ -97,12 +89,7 @@ export function followTypedId(typed: string, review: Review): string {
   return listed.some((id) => namesFingerprint(typed, id)) ? typed : today;
 }
 
-function currentIds(review: Review): ReadonlyMap<string, string> {
-  let ids = CURRENT_IDS.get(review);
-  if (ids === undefined) {
-    const moves = [...(review.hotspotAnswers ?? []), ...(review.triage ?? [])].flatMap((entry) => Object.entries(entry.recordedIds ?? {}));
-    ids = new Map(moves.toReversed().map(([today, before]) => [before, today]));
-    CURRENT_IDS.set(review, ids);
-  }
-  return ids;
-}
+const currentIds = oncePerObject((review: Review): ReadonlyMap<string, string> => {
+  const moves = [...(review.hotspotAnswers ?? []), ...(review.triage ?? [])].flatMap((entry) => Object.entries(entry.recordedIds ?? {}));
+  return new Map(moves.toReversed().map(([today, before]) => [before, today]));
+});

@@ -1,5 +1,6 @@
 /** Reclassifies server files that only browser code, only tools or only end-to-end tests import. */
 import { append } from '../../base/group-by.ts';
+import { oncePerObject } from '../../base/memoise-by-key.ts';
 import type { ModuleBinder } from '../../link/index.ts';
 import { isRenderOnly, type ImportFacts, type Importing } from './import-facts.ts';
 import { importsOnlyTypes } from './imported-for-types.ts';
@@ -106,16 +107,11 @@ interface Import {
 }
 
 /** Cached because the same file list is queried once for each directory. */
-const importsOfAll = new WeakMap<readonly Importing[], ReadonlyMap<string, readonly Import[]>>();
-
-function importsByName(files: readonly Importing[]): ReadonlyMap<string, readonly Import[]> {
-  const known = importsOfAll.get(files);
-  if (known !== undefined) return known;
+const importsByName = oncePerObject((files: readonly Importing[]): ReadonlyMap<string, readonly Import[]> => {
   const byName = new Map<string, Import[]>();
   for (const file of files) for (const specifier of file.importFacts.imports) append(byName, nameOf(specifier), { file, specifier });
-  importsOfAll.set(files, byName);
   return byName;
-}
+});
 
 /** `lib/orders.ts`, `./orders.js` and `lib/orders/index.ts` are all called orders. */
 export function nameOf(path: string): string {

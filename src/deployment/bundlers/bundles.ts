@@ -1,5 +1,6 @@
 /** Maps the output of a project's bundlers to its sources. Configuration files and build scripts are never run. */
 import { directoryOf } from '../../base/directory-of.ts';
+import { memoByOwner } from '../../base/memoise-by-key.ts';
 import { splitCommand } from '../container.ts';
 import { baseName, join, suffixes } from '../paths.ts';
 import type { Repository } from '../repository.ts';
@@ -12,13 +13,12 @@ const CONFIG_FILE = /^(webpack|esbuild|rollup|tsup|vite(?!st))[\w.-]{0,60}\.[cm]
 const BUILD_SCRIPT = /^(?:build|bundle)\.[cm]?[jt]s$/;
 const IMPORTS_BUNDLER = /["'](?:esbuild|webpack|tsup)["']/;
 
-const bundlesByProject = new WeakMap<Repository, Map<string, readonly Bundle[]>>();
+const bundlesByProject = memoByOwner<readonly Bundle[]>();
 
 export function bundlesOf(repository: Repository, project: string): readonly Bundle[] {
-  const known = bundlesByProject.get(repository) ?? new Map<string, readonly Bundle[]>();
-  const bundles = known.get(project) ?? buildsOf(repository, project).flatMap((build) => bundlesOfBuild(repository, project, build));
-  bundlesByProject.set(repository, known.set(project, bundles));
-  return bundles;
+  return bundlesByProject(repository, project, () =>
+    buildsOf(repository, project).flatMap((build) => bundlesOfBuild(repository, project, build)),
+  );
 }
 
 /** The source of the matching bundles, if they agree on it. */

@@ -1,3 +1,4 @@
+import { remembering } from '../../base/memoise-by-key.ts';
 import type { FileHost } from './host.ts';
 import { ancestors, relativeWithin, directoryOf, join } from './paths.ts';
 import { fieldsOf, textOf, type Fields } from './shape.ts';
@@ -36,8 +37,6 @@ const CONFIG_NAME = /^[tj]sconfig(\..+)?\.json$/;
 
 export function readProjectConfigs(sources: ConfigSources): ProjectConfigs {
   const known = new Map<string, ProjectConfig | undefined>();
-  const directories = new Map<string, readonly ProjectConfig[]>();
-  const chains = new Map<string, readonly ProjectConfig[]>();
 
   function at(path: string): ProjectConfig | undefined {
     if (!known.has(path)) known.set(path, readConfig(sources, path));
@@ -52,26 +51,16 @@ export function readProjectConfigs(sources: ConfigSources): ProjectConfigs {
     return [config, ...config.references.flatMap((reference) => withReferences(reference, seen))];
   }
 
-  function inDirectory(directory: string): readonly ProjectConfig[] {
-    let found = directories.get(directory);
-    if (found === undefined) {
-      const seen = new Set<string>();
-      found = configFiles(sources.host, directory).flatMap((path) => withReferences(path, seen));
-      directories.set(directory, found);
-    }
-    return found;
-  }
+  const inDirectory = remembering((directory): readonly ProjectConfig[] => {
+    const seen = new Set<string>();
+    return configFiles(sources.host, directory).flatMap((path) => withReferences(path, seen));
+  });
 
-  function above(directory: string): readonly ProjectConfig[] {
-    let chain = chains.get(directory);
-    if (chain === undefined) {
-      chain = ancestors(directory)
-        .flatMap((candidate) => inDirectory(candidate))
-        .filter((config) => relativeWithin(config.directory, directory) !== undefined || includes(config, directory));
-      chains.set(directory, chain);
-    }
-    return chain;
-  }
+  const above = remembering((directory): readonly ProjectConfig[] =>
+    ancestors(directory)
+      .flatMap((candidate) => inDirectory(candidate))
+      .filter((config) => relativeWithin(config.directory, directory) !== undefined || includes(config, directory)),
+  );
 
   function governing(directory: string): readonly ProjectConfig[] {
     const chain = above(directory);

@@ -1,5 +1,6 @@
 import picomatch from 'picomatch';
 import satisfies from 'semver/functions/satisfies.js';
+import { remembering } from '../../base/memoise-by-key.ts';
 import type { FileHost } from './host.ts';
 import type { Manifest, Manifests } from './manifest.ts';
 import { ancestors, directoryOf, join } from './paths.ts';
@@ -12,17 +13,11 @@ export interface Workspaces {
 }
 
 export function findWorkspaces(host: FileHost, manifests: Manifests): Workspaces {
-  const declared = new Map<string, ReadonlyMap<string, string>>();
   let everywhere: ReadonlyMap<string, string> | undefined;
 
-  function declaredAt(directory: string): ReadonlyMap<string, string> {
-    let names = declared.get(directory);
-    if (names === undefined) {
-      names = directoriesByName(manifests, workspaceDirectories(host, manifests.at(directory), directory));
-      declared.set(directory, names);
-    }
-    return names;
-  }
+  const declaredAt = remembering((directory): ReadonlyMap<string, string> =>
+    directoriesByName(manifests, workspaceDirectories(host, manifests.at(directory), directory)),
+  );
 
   function anywhere(): ReadonlyMap<string, string> {
     everywhere ??= directoriesByName(manifests, host.findManifests().map(directoryOf));
