@@ -72,7 +72,6 @@ export function bindingClient(binding: NonNullable<PeerCall['binding']>, locatio
     effect: 'unknown',
     address: UNRESOLVED,
     tlsOption: 'unknown',
-    clientClass: undefined,
     client: undefined,
     payment: undefined,
   };

@@ -56,7 +56,6 @@ export function clientAt(location: Location): Omit<PeerCall, 'callee' | 'library
     location,
     origin: location,
     client: location,
-    clientClass: undefined,
     effect: 'unknown',
     kind: 'sync',
     payment: undefined,

@@ -22,10 +22,9 @@ import { latencyOfEntry } from '../latency/index.ts';
 import { handlerDependencies } from '../liveness/index.ts';
 import { returnsFailedItems } from '../messaging/index.ts';
 import { routesOf, UNRESOLVED_PATH } from '../../models/routes/index.ts';
-import { updatesOf } from '../updates/index.ts';
 import { callsReached, functionsReached, type Edge } from './call-graph.ts';
 import { deliveryOf } from './entry-delivery.ts';
-import type { EntryReach, LostUpdate, PeerCall } from './facts.ts';
+import type { EntryReach, PeerCall } from './facts.ts';
 import { mainCallOf } from './main-call.ts';
 import { addsHealthService } from './servers.ts';
 import type { WorkerEntry } from './worker-entry.ts';
@@ -92,7 +91,6 @@ export function reachOfEntry(
     status: waitsFor.size > 0 ? 'conditional' : statusOf(program, handlers.at(-1)),
     checksDependency: record(() => handlers.some((handler) => handlerDependencies(program, handler).dependencies.length > 0)),
     returnsFailedItems: by === 'message' && handlers.some((handler) => returnsFailedItems(program, handler)),
-    lostUpdates: handlers.flatMap((handler) => lostUpdatesIn(program, handler)),
   };
 }
 
@@ -179,13 +177,4 @@ function cannotFail(program: Program, ref: CallRef): boolean {
     if (callee.is === 'operation') return callee.library.category === 'logging' || isClockOperation(callee);
     return callee.is === 'builtin' && !callee.name.startsWith('.');
   });
-}
-
-/** The unprotected read-modify-writes in the handler's own body. */
-function lostUpdatesIn(program: Program, { unit, function: id }: FunctionValue): readonly LostUpdate[] {
-  const span = unit.function(id)?.span ?? [0, 0];
-  return updatesOf(program, unit)
-    .filter(({ protection, doubt, compared }) => compared === undefined && protection === 'none' && doubt === undefined)
-    .filter(({ location: { start, end } }) => contains(span, [start.offset, end.offset]))
-    .map(({ read, location, callee }) => ({ read, write: location, callee }));
 }

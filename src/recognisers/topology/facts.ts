@@ -104,8 +104,6 @@ export interface PeerCall {
   readonly rewritesPath?: true;
   /** How its library repeats it by default, if it is a call on a known client. */
   readonly libraryRetry?: ImplicitRetry | undefined;
-  /** The SDK class of its client: `SQSClient`. */
-  readonly clientClass: string | undefined;
   /** The construction of its client. */
   readonly client: Location | undefined;
   readonly address: Address;
@@ -208,7 +206,6 @@ export interface EntryReach {
   readonly checksDependency: Recording<[], boolean>;
   /** It returns the failed messages of a batch as `batchItemFailures`. */
   readonly returnsFailedItems: boolean;
-  readonly lostUpdates: readonly LostUpdate[];
 }
 
 /** What the table of background work says about a handler. */
@@ -227,13 +224,6 @@ export interface EntryWork {
   readonly policies: readonly JobPolicy[];
   /** The option of the worker, its queue or a job that may delete a job after its last attempt. */
   readonly removedBy: string | undefined;
-}
-
-/** A value is read from a store, changed in memory and written back under the same key, with no condition. */
-export interface LostUpdate {
-  readonly read: Location;
-  readonly write: Location;
-  readonly callee: string;
 }
 
 /** An uncatalogued package with what it looks like, or a module of the project that was not found. */
