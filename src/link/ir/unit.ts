@@ -1,4 +1,5 @@
 /** One file's facts, and the accessors through which they are read. */
+import { lineOf } from '../../base/line-of.ts';
 import type {
   BindingFacts,
   BindingId,
@@ -134,12 +135,6 @@ export function locate(unit: FileUnit, span: Span): Location {
 }
 
 function positionAt(lineStarts: readonly number[], offset: number): Position {
-  let low = 0;
-  let high = lineStarts.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((lineStarts[middle] ?? 0) <= offset) low = middle;
-    else high = middle - 1;
-  }
-  return { line: low + 1, column: offset - (lineStarts[low] ?? 0) + 1, offset };
+  const index = lineOf(lineStarts, offset);
+  return { line: index + 1, column: offset - (lineStarts[index] ?? 0) + 1, offset };
 }
