@@ -1,4 +1,5 @@
-import { firstOf, resolvePath, resolveBuildOutput, type Project } from './resolve-path.ts';
+import { firstOf } from '../../base/first-of.ts';
+import { resolvePath, resolveBuildOutput, type Project } from './resolve-path.ts';
 import type { Manifest } from './manifest.ts';
 import { join } from './paths.ts';
 import { bestMatches, fillPattern } from './pattern.ts';

@@ -1,3 +1,4 @@
+import { firstOf } from '../../base/first-of.ts';
 import type { FileHost } from './host.ts';
 import type { Layers } from './layers.ts';
 import type { Manifests } from './manifest.ts';
@@ -48,12 +49,4 @@ export function resolveFromPackages(project: Project, directory: string, path: s
     const place = join(home, path);
     return place === undefined ? undefined : resolvePath(project, place);
   });
-}
-
-export function firstOf<T, R>(items: Iterable<T>, find: (item: T) => R | undefined): R | undefined {
-  for (const item of items) {
-    const found = find(item);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

@@ -1,3 +1,4 @@
+import { firstOf } from '../../base/first-of.ts';
 import type { FileHost } from './host.ts';
 import { relativeWithin, join } from './paths.ts';
 import { isDeclaration, isSource, probeFile, probeIndex, stripExtension } from './probe.ts';
@@ -56,11 +57,7 @@ function sourceByConvention(host: FileHost, directory: string, target: string): 
 }
 
 function firstSource(host: FileHost, candidates: readonly string[]): string | undefined {
-  for (const candidate of candidates) {
-    const found = sourceAt(host, candidate);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  return firstOf(candidates, (candidate) => sourceAt(host, candidate));
 }
 
 function sourceAt(host: FileHost, path: string): string | undefined {

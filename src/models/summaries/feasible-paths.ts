@@ -1,4 +1,5 @@
 /** Whether the arguments on a path rule its remote call out: `if (tx) tx.afterCommit(send); else send()`. */
+import { firstOf } from '../../base/first-of.ts';
 import { callsOnReceiver, enclosing, type CallEvent, type FileUnit, type FunctionId, type ValueId } from '../../link/ir/index.ts';
 import { defineQuery, limits, noteLimit } from '../../link/query/index.ts';
 import { callees, frameOfCall, isRuledOut, possibleValuesOf, variableNamesOf } from '../../link/values/index.ts';
@@ -111,11 +112,7 @@ export function firstFeasible(
   accepts: (one: Outgoing) => boolean,
   closes?: StepExclusion,
 ): Outgoing | undefined {
-  for (const one of found) {
-    const path = feasiblePath(program, one, wanted, accepts, closes);
-    if (path !== undefined) return path;
-  }
-  return undefined;
+  return firstOf(found, (one) => feasiblePath(program, one, wanted, accepts, closes));
 }
 
 /** The remote calls reached through the other feasible calls of the function that contains the step. */

@@ -1,4 +1,5 @@
 /** Query conditions that match a column against a list: `{ id: { in: ids } }`, `inArray(users.id, ids)`. */
+import { firstOf } from '../../base/first-of.ts';
 import { foldOperands } from '../../link/dataflow/index.ts';
 import { IN_LIST_METHOD, IN_LIST_OPERATOR, NON_NARROWING_KEY, PRIMARY_KEY_COLUMN } from '../../link/heuristics/index.ts';
 import { argumentId, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
@@ -63,12 +64,4 @@ function inOperatorList(unit: FileUnit, id: ValueId): ValueId | undefined {
     const name = member.kind === 'property' ? member.key : member.kind === 'computed' ? unit.identifier(member.key) : undefined;
     return name !== undefined && IN_LIST_OPERATOR.test(name) && 'value' in member ? member.value : undefined;
   });
-}
-
-function firstOf<T, V>(items: readonly T[], find: (item: T) => V | undefined): V | undefined {
-  for (const item of items) {
-    const found = find(item);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
