@@ -85,25 +85,18 @@ function isWordCharacter(code: number): boolean {
 const noDecorators: readonly ValueId[] = [];
 
 export function functionDeclaration(walk: Walk, node: ts.FunctionDeclaration): ValueId {
-  const name = node.name === undefined ? undefined : nameText(node.name);
-  return addFunction(walk, node, {
-    kind: 'function',
-    name,
-    self: new ThisContext(undefined, false),
-    decorators: noDecorators,
-    member: false,
-  });
+  return plainFunction(walk, node, undefined);
 }
 
 export function visitFunction(walk: Walk, node: ts.FunctionExpression): ValueId {
-  return functionExpression(walk, node, undefined);
+  return plainFunction(walk, node, undefined);
 }
 
 export function visitArrow(walk: Walk, node: ts.ArrowFunction): ValueId {
   return arrow(walk, node, undefined);
 }
 
-function functionExpression(walk: Walk, node: ts.FunctionExpression, given: string | undefined): ValueId {
+function plainFunction(walk: Walk, node: ts.FunctionExpression | ts.FunctionDeclaration, given: string | undefined): ValueId {
   const name = node.name === undefined ? given : nameText(node.name);
   return addFunction(walk, node, {
     kind: 'function',
@@ -136,7 +129,7 @@ export function evaluateNamed(walk: Walk, node: ts.Expression, name: string | un
     case ArrowFunction:
       return arrow(walk, node as ts.ArrowFunction, name);
     case FunctionExpression:
-      return functionExpression(walk, node as ts.FunctionExpression, name);
+      return plainFunction(walk, node as ts.FunctionExpression, name);
     case ClassExpression:
       walk.pendingName = name;
       return walk.evaluateAs(kind, node, used);
