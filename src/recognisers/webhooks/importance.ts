@@ -47,12 +47,16 @@ export function callsFunctionForPayment(program: Program, step: Step): boolean {
   return runsForPaidEvent(program, step.path);
 }
 
-/** `covered` are the writes whose failure ends in the handler. An unresolved call that is awaited for its effect may be other work. */
+/** `covered` are the writes whose failure ends in the handler. */
 export function coversOnlyNotices(program: Program, handler: FailureHandler, covered: readonly Step[]): boolean {
-  if (!covered.every((step) => stakeOf(program, step).kind === 'message')) return false;
+  return covered.every((step) => stakeOf(program, step).kind === 'message') && !coversUnresolvedWork(program, handler, covered);
+}
+
+/** An unresolved call that is awaited for its effect, in the same `try` as one of these writes, may be other work. */
+export function coversUnresolvedWork(program: Program, handler: FailureHandler, covered: readonly Step[]): boolean {
   const isOtherWork = (ref: CallRef): boolean =>
     calleeOf(program, ref).is !== 'function' && awaitsUnresolved(program, ref) && !isResultUsed(program, ref);
-  return !covered
+  return covered
     .flatMap(({ path }) => path.filter(({ unit }) => unit === handler.unit))
     .some((ref) =>
       enclosingTries(ref.unit, ref.call)
