@@ -1,7 +1,7 @@
 /** Checks whether a listener ends a Node request. Its `timeout` option alone emits an event and ends nothing. */
 import { someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, callsWithin, literalAt, methodCalls, operands } from '../../../link/ir/index.ts';
+import { argumentId, callsWithin, cannotFollow, contains, literalAt, methodCalls, startsAfter } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
 import { argument, mayRunInFrame, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import { executorOf } from './timer-promises.ts';
@@ -29,19 +29,31 @@ export function signalsDestroying(program: Program, request: CallRef): readonly 
 }
 
 /** Whether `object` is the request, a variable or field that holds it, or a chain on it such as `request.on('error', …)`. */
-function refersToRequest(unit: FileUnit, object: ValueId | undefined, { result }: CallEvent): boolean {
-  return flowsFrom(unit, object, {
-    edges: ['receiver'],
-    matches: (value, id) =>
-      id === result || operands(unit.facts, value, ['variable']).includes(result) || isFieldHolding(unit, value, result),
-  }).found;
+function refersToRequest(unit: FileUnit, object: ValueId | undefined, request: CallEvent): boolean {
+  const holdsRequest = (id: ValueId): boolean =>
+    flowsFrom(unit, id, {
+      edges: ['variable', 'choice', 'merge'],
+      matches: (_value, held) => held === request.result,
+      barrier: (value) => mayPassOver(unit, value, request),
+      follow: (value) => assignedToField(unit, value),
+    }).found;
+  return flowsFrom(unit, object, { edges: ['receiver'], matches: (_value, id) => holdsRequest(id) }).found;
 }
 
-function isFieldHolding(unit: FileUnit, value: Value, held: ValueId): boolean {
-  if (value.kind !== 'member') return false;
+/** Whether the request may be sent although another value is chosen: `slow ? first : second`, with both already sent. */
+function mayPassOver(unit: FileUnit, value: Value, request: CallEvent): boolean {
+  if (value.kind === 'choice') return !contains(value.span, request.span);
+  const replacesRequest = (other: CallEvent | undefined): boolean =>
+    other !== undefined && startsAfter(other, request) && !cannotFollow(unit, request, other);
+  return value.kind === 'merge' && value.values.some((id) => id !== request.result && replacesRequest(unit.callOf(id)));
+}
+
+/** The values that are assigned to `this.request`. Undefined for anything but a field. */
+function assignedToField(unit: FileUnit, value: Value): readonly ValueId[] | undefined {
+  if (value.kind !== 'member') return undefined;
   const owner = unit.value(value.object);
   const fields = owner?.kind === 'this' ? unit.class(owner.class)?.fields : undefined;
-  return fields?.find(({ name }) => name === value.property)?.writes.some((write) => write.value === held) === true;
+  return fields?.find(({ name }) => name === value.property)?.writes.map((write) => write.value);
 }
 
 /** Whether the call registers a timeout listener that closes the request or settles the promise. An unresolved listener counts. */
