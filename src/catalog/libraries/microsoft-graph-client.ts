@@ -28,6 +28,7 @@ export default {
         putStream: { ...idempotent, stream: true },
         delete: idempotent,
         del: idempotent,
+        option: { ...chained, setsNamedOption: true },
         options: { ...chained, options: [0] },
         '*': chained,
       },

@@ -168,6 +168,8 @@ export interface ValueOperation extends OperationBase {
    * `axios.create` is a client operation instead.
    */
   readonly inherits?: boolean;
+  /** With `inherits`: the call sets one option. Its first argument is the name, and its second the value: `option('signal', signal)`. */
+  readonly setsNamedOption?: true;
   /** The call only gives a type to the argument at this position, and returns it: `defineConfig(options)`. */
   readonly returnsArgument?: number;
   /** The type argument describes this member of each handler's first parameter: `ctx` for `initTRPC.context<Context>()`. */

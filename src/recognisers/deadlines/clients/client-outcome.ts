@@ -1,6 +1,6 @@
 /** Decides which timeout a client applies to all its calls. */
 import { fetchDispatcher, type ClientOperation, type DeadlineFacts, type ValueOperation } from '../../../catalog/index.ts';
-import { creationOptions, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
+import { argument, creationOptions, optionAt, optionsIncludingUnresolved, possibleValuesOf } from '../../../link/values/index.ts';
 import type { Abstract, LibraryValue, Program } from '../../../link/values/index.ts';
 import { clientOf, creatorOf, transportClientOf, type Client } from '../model/client.ts';
 import { absentOutcome, strongest, withInherited, type Outcome } from '../model/outcome.ts';
@@ -12,7 +12,7 @@ import {
   underlyingFetchOutcome,
   unknownIfReset,
 } from '../options/defaults.ts';
-import { optionsOutcome } from '../options/options.ts';
+import { optionsOutcome, type PassedOptions } from '../options/options.ts';
 
 /** Combines the constructor options, later defaults and the connection URL. If none sets a timeout, the client may inherit one. */
 export function clientOutcome(program: Program, client: Client, { ignoresCallers = false } = {}): Outcome {
@@ -71,12 +71,21 @@ function hasUnassignedOptions(program: Program, { creation, operation }: Client)
 export function overlayOutcome(program: Program, { facts, value, overlays = [] }: Client): Outcome {
   if (facts === undefined) return absentOutcome;
   for (const { creation, operation } of overlays) {
-    if (operation.options === undefined) continue;
-    const options = optionsIncludingUnresolved(program, creation, operation.options);
-    const outcome = optionsOutcome(program, facts, { place: 'client', options, call: creation, library: value.library });
+    if (operation.options === undefined && operation.setsNamedOption !== true) continue;
+    const options = optionsIncludingUnresolved(program, creation, operation.options ?? []);
+    const passed: PassedOptions = { place: 'client', options, call: creation, library: value.library };
+    const outcome =
+      operation.setsNamedOption === true ? namedOptionOutcome(program, facts, passed) : optionsOutcome(program, facts, passed);
     if (outcome.kind !== 'absent') return outcome;
   }
   return absentOutcome;
+}
+
+/** `request.option('signal', signal)`: the second argument is the value of the option that the first one names. */
+function namedOptionOutcome(program: Program, facts: DeadlineFacts, passed: PassedOptions): Outcome {
+  const name = argument(program, passed.call, 0);
+  const rows = facts.options.filter(({ path }) => name?.is === 'constant' && path === name.value).map((row) => ({ ...row, argument: 1 }));
+  return optionsOutcome(program, { ...facts, options: rows }, passed);
 }
 
 /** The timeout of the transport client, of the parent in `parent.extend(…)`, or of the library's global defaults. */
