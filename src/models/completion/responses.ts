@@ -2,8 +2,18 @@
 import type { FunctionRef } from '../../link/callgraph/index.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
 import { RESPONSE_PARAMETER, SENDS_RESPONSE, SUBSCRIPTION } from '../../link/heuristics/index.ts';
-import { callsOnReceiver, callsWithin, cannotFollow, dominates, isAwaitedOrReturned, isInCatch, usesOfValue } from '../../link/ir/index.ts';
+import {
+  callsOnReceiver,
+  callsWithin,
+  cannotFollow,
+  dominates,
+  isAwaitedOrReturned,
+  isInCatch,
+  isReturned,
+  usesOfValue,
+} from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import { variableNamesOf } from '../../link/values/index.ts';
 import { isAwaitedLater, lastOfChain } from '../calls/index.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
@@ -54,11 +64,24 @@ export function responseBefore(unit: FileUnit, call: CallEvent): CallEvent | und
 
 /** `response.status(202).json(…)`. */
 function isAnswer(unit: FileUnit, call: CallEvent): boolean {
-  if (!SENDS_RESPONSE.test(unit.callName(call))) return false;
+  if (!SENDS_RESPONSE.test(unit.callName(call)) || readsResponse(unit, call)) return false;
   const on = unit.receiverId(call);
   const before = unit.callOf(on);
   const root = unit.value(unit.receiverId(before) ?? on);
   return root?.kind === 'parameter' && RESPONSE_PARAMETER.test(unit.function(root.function)?.parameters[root.index]?.name ?? '');
+}
+
+/** `const body = await response.json()` reads a response that was received. A `json()` that sends has a body, or an unused result. */
+export function readsResponse(unit: FileUnit, call: CallEvent): boolean {
+  if (unit.callName(call) !== 'json' || call.arguments.length > 0) return false;
+  const before = unit.callOf(unit.receiverId(call));
+  if (before !== undefined) return unit.callName(before) === 'clone';
+  const isRead = (id: ValueId): boolean =>
+    variableNamesOf(unit, id).length > 0 ||
+    usesOfValue(unit, id).some((use) =>
+      use.as === 'same' && unit.value(use.by)?.kind === 'awaited' ? isRead(use.by) : use.as !== 'return',
+    );
+  return !isReturned(call) && isRead(call.result);
 }
 
 /** The callbacks of a call and of the methods chained to it that run on success. */

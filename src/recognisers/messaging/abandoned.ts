@@ -14,6 +14,7 @@ import { argumentIds, dominates, functionAndParents, isAwaitedOrReturned, isDrop
 import type { CallEvent, FileUnit, FunctionFacts } from '../../link/ir/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 import { isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
+import { readsResponse } from '../../models/completion/index.ts';
 import { methodChain } from './promise-use.ts';
 
 /** A linear test by syntax. If it is false, neither {@link isAbandoned} nor {@link followsResponse} holds in any function of the file. */
@@ -83,7 +84,7 @@ export function followsResponse(ref: CallRef): boolean {
   return siblingsOf(ref)
     .filter((one) => unit.receiverId(one) === response.value)
     .flatMap((one) => methodChain({ unit, call: one }))
-    .some((one) => ENDS_RESPONSE.test(unit.callName(one)) && dominates(unit, one, call));
+    .some((one) => ENDS_RESPONSE.test(unit.callName(one)) && !readsResponse(unit, one) && dominates(unit, one, call));
 }
 
 /** `batch.set(row); await batch.commit();`. */
