@@ -12,6 +12,7 @@ import { libraryCall, publishesTo, topicsAt } from '../../models/libraries/index
 import { describeCallPath, firstFeasible, outgoingOfCall, stepsOf, type Outgoing } from '../../models/summaries/index.ts';
 import { followFailure } from '../errors/index.ts';
 import { ignoresError, isDiscarded, isNeverRejected, isUnobserved, whyNoWait } from './promise-use.ts';
+import { publishesOnlyInHandlers } from './worker-starters.ts';
 
 export interface Publish {
   /** The call in the file at hand. */
@@ -29,7 +30,9 @@ export function publishesOf(program: Program, unit: FileUnit): readonly PublishS
 export function publishPromisesOf(program: Program, unit: FileUnit): readonly PublishSite[] {
   // At the top level of a module, `main()` starts the program.
   const isCandidate = (ref: CallRef): boolean => ref.call.function !== 0 && isDiscarded(ref) && mayReturnPromise(program, ref);
-  return sitesAt(unit, publishesIn(program, unit, isCandidate), (publish) => siteOf(program, publish));
+  return sitesAt(unit, publishesIn(program, unit, isCandidate), (publish) =>
+    publishesOnlyInHandlers(program, publish.ref) ? [] : siteOf(program, publish),
+  );
 }
 
 /** In source order; `follows` selects the calls of project functions to look into. */
