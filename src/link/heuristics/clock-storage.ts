@@ -5,6 +5,12 @@ export const GET_OR_PARSE = heuristic(/^(h?get\w*|parse)$/, ['get', 'parse'], ['
 export const KEY_SET = heuristic(/^(h?set|put)$/i, ['set'], ['setup']);
 export const HASH_SET = heuristic(/^hset$/i, ['hSet'], ['set']);
 export const COLUMN_CLAUSE = heuristic(/where|select|order|^[gl]te?$|^eq$/i, ['where'], ['from']);
+/** A query builder's clause for the database's own row lock. It names no table. */
+export const ROW_LOCK_CLAUSE = heuristic(
+  /^(?:skipLocked|setLock|setOnLocked|setLockMode)$/,
+  ['skipLocked', 'setLock'],
+  ['locks', 'findLocked'],
+);
 /** Conditions put together: `and(…)`, `Or(…)`. */
 export const LOGICAL_COMBINATOR = heuristic(/^(and|or|not)$/i, ['and'], ['eq']);
 export const COMPARISON_SUFFIX = heuristic(/^(\w*[^\W_])_+([gl])te?$/, ['createdAt_gt'], ['created_at']);

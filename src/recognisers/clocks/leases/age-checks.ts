@@ -11,6 +11,7 @@ import {
   isTimeColumn,
   NOW_OR_CUTOFF,
   OPTIONS_OR_ENVIRONMENT,
+  ROW_LOCK_CLAUSE,
 } from '../../../link/heuristics/index.ts';
 import { argumentId, callsNamed, contains, isSameSyntax, literalProperty } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionFacts, Span, ValueId } from '../../../link/ir/index.ts';
@@ -80,7 +81,7 @@ export function ageCheckInCode(program: Program, unit: FileUnit, comparison: Com
   const scope = stored && owningFunctionAt(unit, span);
   if (stored === undefined || scope === undefined) return undefined;
 
-  const names = [...variableNamesOf(unit, comparison.value), ...sides.flatMap((id) => namesInExpression(unit, id))];
+  const names = [...variableNamesOf(unit, comparison.value), ...withoutRowLocks(sides.flatMap((id) => namesInExpression(unit, id)))];
   return {
     ...stored,
     program,
@@ -106,7 +107,7 @@ function storedTimeAt(program: Program, unit: FileUnit, id: ValueId): StoredTime
   for (const base of baseTimesOf(unit, id)) {
     const names = [...valueNames(unit, base), ...variableNamesOf(unit, id)];
     if (valueKind(unit, base) === 'awaited') {
-      const rowNames = [...names, ...namesInExpression(unit, base), ...cacheKeyTexts(unit, base)];
+      const rowNames = [...names, ...withoutRowLocks(namesInExpression(unit, base)), ...cacheKeyTexts(unit, base)];
       if (readsSetnxLock(program, unit, base)) rowNames.push('lock');
       return { column: names.at(-1) ?? 'the stored time', rowNames };
     }
@@ -123,7 +124,7 @@ function storedField(unit: FileUnit, field: FieldRead, id: ValueId): StoredTime 
   const variables = [id, ...baseTimesOf(unit, id)].flatMap((value) => variableNamesOf(unit, value));
   const column = /^\d+$/.test(field.name) ? variables.find(isTime) : field.name;
   if (column === undefined || (!isTime(column) && column !== 'lease')) return undefined;
-  const rowNames = [...cacheKeyTexts(unit, field.record), ...namesInChain(unit, field.record)];
+  const rowNames = [...cacheKeyTexts(unit, field.record), ...withoutRowLocks(namesInChain(unit, field.record))];
   return rowNames.some((name) => OPTIONS_OR_ENVIRONMENT.test(name)) ? undefined : { column, rowNames, row: field.record };
 }
 
@@ -181,10 +182,15 @@ function tableNamesInCondition(unit: FileUnit, condition: QueryCondition): reado
   return [condition.pathPrefix ?? '', ...inSql, ...namesInChain(unit, argumentId(unit.callOf(condition.container), 0))];
 }
 
+/** `skipLocked()` says how rows are read, and not what they are. */
+function withoutRowLocks(names: readonly string[]): readonly string[] {
+  return names.filter((name) => !ROW_LOCK_CLAUSE.test(name));
+}
+
 /** Finds `locks` in `db.locks.find(…)`, `collection('locks')`, `update(locks)` and `put({ TableName: 'locks' })`. */
 function tableNamesInCall(unit: FileUnit, call: CallEvent): readonly string[] {
-  const calleeNames = namesInChain(unit, call.callee);
-  if (COLUMN_CLAUSE.test(calleeNames.at(-1) ?? '')) return calleeNames;
+  const calleeNames = withoutRowLocks(namesInChain(unit, call.callee));
+  if (COLUMN_CLAUSE.test(calleeNames.at(-1) ?? '') || ROW_LOCK_CLAUSE.test(unit.callName(call))) return calleeNames;
   const argument = argumentId(call, 0);
   const table = literalText(unit, literalProperty(unit, argument, 'TableName') ?? argument) ?? '';
   return [...calleeNames, /^[\w.-]+$/.test(table) ? table : (unit.identifier(argument) ?? '')];
