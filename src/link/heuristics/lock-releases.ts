@@ -11,6 +11,7 @@ export const RELEASE_METHOD = heuristic(/^(release|unlock)$/, ['release', 'unloc
 export const RELEASE_WORD = heuristic(/release|unlock/i, ['releaseLock'], ['acquireLock']);
 export const CLEANUP_FUNCTION = heuristic(/^#?_?(free|dispose|end|finish)/i, ['dispose', 'finishJob'], ['send']);
 export const DELETE_ENTITY = heuristic(/^(delete|remove|destroy|purge)/, ['deleteJob'], ['releaseJob']);
+export const INVALIDATES_ENTRY = heuristic(/^(?:invalidate|evict)/, ['invalidatePrices', 'evict'], ['releaseJob']);
 export const FORCED_RELEASE = heuristic(
   /[fF]orce|Stale|Stuck|Orphan|Expired|[aA]dmin|^reset|All(?![a-z])/,
   ['forceUnlock', 'clearStaleLocks'],

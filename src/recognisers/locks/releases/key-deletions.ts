@@ -6,9 +6,11 @@ import {
   DELETE_ENTITY,
   FORCED_RELEASE,
   hasLockingWord,
+  INVALIDATES_ENTRY,
   isDeleteName,
   isReleaseName,
   mentionsLock,
+  RELEASE_WORD,
 } from '../../../link/heuristics/index.ts';
 import { enclosingClassName, isBefore, startsAfter, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
@@ -32,7 +34,8 @@ export function lockDeletionsInFile(program: Program, acquire: CallRef, acquisit
     .flatMap((call) => deletionsOfLock(program, acquire, call, primitive));
   const byOthers = deletionsIn(program, unit).filter(({ site, keys }) => {
     const isInAcquirer = [acquire, primitive.ref].some((ref) => ref.unit === unit && shareTopLevelFunction(unit, ref.call, site.call));
-    return !isInAcquirer && keys.some((key) => isKeyOfSameLock(key, lockKey, site, acquire)) && !deletesWholeEntity(site);
+    const deletesLock = !isInAcquirer && keys.some((key) => isKeyOfSameLock(key, lockKey, site, acquire));
+    return deletesLock && !deletesWholeEntity(site) && !dropsLockWithData(program, site, lockKey);
   });
   return [...byHolder, ...byOthers].filter(({ command, site, mayCheckOwner, ownerOmitted }) => {
     const isReportedInHelper = ownerOmitted && command.unit === primitive.ref.unit;
@@ -73,6 +76,16 @@ function deletesWholeEntity({ unit, call }: CallRef): boolean {
   const name = enclosingFunctionName({ unit, call });
   if (!DELETE_ENTITY.test(name) || mentionsLock(`${name} ${enclosingClassName(unit, call.function)}`)) return false;
   return callsNamedAsDelete(unit).some((other) => other !== call && other.function === call.function);
+}
+
+/** `invalidatePrices` removes a cached value and the lock of whoever is rebuilding it, so that the holder cannot store old data. */
+function dropsLockWithData(program: Program, ref: CallRef, lockKey: KeyText): boolean {
+  const { unit, call } = ref;
+  const name = enclosingFunctionName(ref);
+  const isNamedForLock = RELEASE_WORD.test(name) || mentionsLock(`${name} ${enclosingClassName(unit, call.function)}`);
+  if (isNamedForLock || !(INVALIDATES_ENTRY.test(name) || DELETE_ENTITY.test(name))) return false;
+  const holdsData = (key: KeyText): boolean => hasLiteralText(key) && key.pattern !== lockKey.pattern && !mentionsLock(key.words);
+  return deletionsIn(program, unit).some(({ site, keys }) => site.call.function === call.function && keys.some(holdsData));
 }
 
 /** A delete in `forceUnlock` or `clearStaleLocks`, or one that clears a stale lock before the function acquires it. */
