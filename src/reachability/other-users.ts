@@ -75,6 +75,12 @@ export class OtherUsers {
       if (!this.#program.isUnserved(path, at)) return this.#useAt(path, at);
       return [this.#program.isDeadCode(path, at) ? 'dead' : 'browser'];
     });
-    return [...inServerFiles, ...this.#outside.ofDeclaration(declaration).map(({ kind }) => kind)];
+    const onceCalled: readonly Use[] = declaration.method === true && this.#isOnlyInBrowsers(declaration.path) ? ['browser'] : [];
+    return [...inServerFiles, ...onceCalled, ...this.#outside.ofDeclaration(declaration).map(({ kind }) => kind)];
+  }
+
+  /** Browser code loads the file, and its importers among the server's files are leftovers that nothing starts. */
+  #isOnlyInBrowsers(path: string): boolean {
+    return this.#outside.ofFile(path).some(({ kind }) => kind === 'browser') && !this.#reachability.isLoadedFromStart(path);
   }
 }

@@ -204,6 +204,29 @@ describe('the user of code that no server code uses', () => {
     expect(await outcome(files)).toBe(expected);
   });
 
+  const inBrowser = {
+    'src/rates.ts': 'export const base = 1;',
+    'lib/drafts.ts': `export class Drafts {\n  reload() { return fetch('https://rates.acme.dev'); }\n}\n`,
+    'lib/page.ts': "import { Drafts } from './drafts';\nwindow.addEventListener('load', () => { document.title = String(new Drafts()); });",
+    'old/state.ts': "import { Drafts } from '../lib/drafts';\nexport default function fresh() { return new Drafts(); }",
+  };
+  const leftover = inBrowser['old/state.ts'];
+
+  it.each<[string, string, Files]>([
+    ['browser code', 'only a leftover file imports it too', {}],
+    ['nothing', 'the server imports that file', { 'src/rates.ts': "export { default as base } from '../old/state';" }],
+    ['nothing', 'that file starts a timer', { 'old/state.ts': `${leftover}\nsetInterval(fresh, 1000);` }],
+    ['nothing', 'that file exports a handler', { 'old/state.ts': `${leftover}\nexport const handler = fresh;` }],
+    ['nothing', 'a manifest names that file', { 'fly.toml': '[processes]\nold = "tsx old/state.ts"' }],
+    [
+      'nothing',
+      'the browser does not load it after all',
+      { 'lib/page.ts': "window.addEventListener('load', () => { document.title = ''; });" },
+    ],
+  ])('is %s for an uncalled method of a browser class, if %s', async (expected, _name, files) => {
+    expect(await outcome({ ...inBrowser, ...files })).toBe(expected);
+  });
+
   it('excuses the fault, and the terminal names the file, also with a baseline', async () => {
     const root = service({ 'test/rates.test.ts': calling('loadRates') });
     await fallacies(root, 'baseline');
