@@ -1,5 +1,3 @@
-import { lineOf } from '../base/line-of.ts';
-
 /** Lines of a file, 1-based, by offset and by text. */
 export class Lines {
   readonly #text: string;
@@ -11,7 +9,14 @@ export class Lines {
   }
 
   lineAt(offset: number): number {
-    return lineOf(this.#starts, offset) + 1;
+    let low = 0;
+    let high = this.#starts.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if ((this.#starts[middle] ?? 0) <= offset) low = middle;
+      else high = middle - 1;
+    }
+    return low + 1;
   }
 
   columnAt(offset: number): number {

@@ -1,6 +1,6 @@
-import { lineOf } from '../../base/line-of.ts';
 import type { ObjectAnchors, ObjectMember, Span, ValueId } from '../file-facts.ts';
 import { ts } from '../parse.ts';
+import { lineOf } from '../source-text.ts';
 import { nameText } from '../syntax.ts';
 import { evaluateNamed, objectFunction } from './functions.ts';
 import { readName } from './names.ts';

@@ -1,4 +1,3 @@
-import { lineOf } from '../../base/line-of.ts';
 import type {
   AssertionFacts,
   CallEvent,
@@ -13,7 +12,7 @@ import type {
 import type { ts } from '../parse.ts';
 import type { Scan } from '../scan/scan.ts';
 import type { Binding, FunctionScope, Scope } from '../scopes.ts';
-import { skipTrivia } from '../source-text.ts';
+import { lineOf, skipTrivia } from '../source-text.ts';
 import { ThisContext, type ClassBuilder, type FunctionBuilder, type JumpTarget, type PendingFunction } from './builders.ts';
 import { Environment } from './environment.ts';
 import { Events } from './events.ts';

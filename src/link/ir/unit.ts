@@ -1,5 +1,4 @@
 /** One file's facts, and the accessors through which they are read. */
-import { lineOf } from '../../base/line-of.ts';
 import type {
   BindingFacts,
   BindingId,
@@ -135,6 +134,12 @@ export function locate(unit: FileUnit, span: Span): Location {
 }
 
 function positionAt(lineStarts: readonly number[], offset: number): Position {
-  const index = lineOf(lineStarts, offset);
-  return { line: index + 1, column: offset - (lineStarts[index] ?? 0) + 1, offset };
+  let low = 0;
+  let high = lineStarts.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if ((lineStarts[middle] ?? 0) <= offset) low = middle;
+    else high = middle - 1;
+  }
+  return { line: low + 1, column: offset - (lineStarts[low] ?? 0) + 1, offset };
 }
