@@ -10,10 +10,10 @@ const CHECKOUT = path.resolve(import.meta.dirname, '../..');
 const buildWith = (...flags) =>
   scratch({
     'package.json': '{ "type": "module" }',
-    'dist/cli.js': `process.argv.push(...${JSON.stringify(flags)}); await import('${pathToFileURL(path.join(CHECKOUT, 'dist/cli.js'))}');`,
+    'dist/cli.js': `process.argv.push(...${JSON.stringify(flags)}); await import('${pathToFileURL(path.join(CHECKOUT, 'dist/cli.js')).href}');`,
   });
 
-function sweep(base, build, list = 'acme/shop\t0123abc\r\n') {
+function sweep(base: string, build: string, list = 'acme/shop\t0123abc\r\n') {
   const corpus = scratch({ 'list.tsv': list, 'acme+shop/src/index.js': `export const load = (url) => fetch(url);` });
   const flags = [corpus, '--base', base, '--build', build, '--list', path.join(corpus, 'list.tsv')];
   return spawnSync(process.execPath, ['bench/run.mjs', 'bench/sweep/sweep.ts', ...flags], { cwd: CHECKOUT, encoding: 'utf8' });

@@ -3,18 +3,18 @@ import fc from 'fast-check';
 
 /** Ways to make the next value of a member from another member. */
 const WRITES = {
-  copy: (from) => from,
-  spread: (from) => `{ ...${from}, page: 1 }`,
-  assign: (from) => `Object.assign({}, ${from})`,
-  helper: (from) => `renewed(${from})`,
-  identity: (from) => `same(${from})`,
-  fallback: (from) => `${from} ?? { x: 7 }`,
-  branch: (from) => `${from}.x ? ${from} : { x: 8 }`,
-  member: (from) => `{ x: ${from}.x }`,
-  counter: (from) => `{ x: ${from}.x + 1 }`,
-  either: (from) => `forNextHop(${from}, status)`,
-  inner: (from) => `{ x: 9, next: ${from} }.next`,
-  search: (from) =>
+  copy: (from: string) => from,
+  spread: (from: string) => `{ ...${from}, page: 1 }`,
+  assign: (from: string) => `Object.assign({}, ${from})`,
+  helper: (from: string) => `renewed(${from})`,
+  identity: (from: string) => `same(${from})`,
+  fallback: (from: string) => `${from} ?? { x: 7 }`,
+  branch: (from: string) => `${from}.x ? ${from} : { x: 8 }`,
+  member: (from: string) => `{ x: ${from}.x }`,
+  counter: (from: string) => `{ x: ${from}.x + 1 }`,
+  either: (from: string) => `forNextHop(${from}, status)`,
+  inner: (from: string) => `{ x: 9, next: ${from} }.next`,
+  search: (from: string) =>
     `{ x: ((a && (String(${from}.x ?? '').trim() ? list.find(Boolean) : null)?.owner?.id ? b : null)${' ?? other()'.repeat(20)}).id }`,
 };
 
@@ -23,31 +23,35 @@ const NEXT_HOP = `function forNextHop(options, status) {
   return { ...options, method: 'GET' };
 }`;
 
-const each = (parts, line) => parts.map(line).join('\n');
+type Naming = (at: number) => string;
+type Side = (name: Naming) => string;
+type Sides = readonly Side[];
+
+const each = (parts: Sides, line: (side: Side, at: number) => string) => parts.map(line).join('\n');
 
 /** Where the members live. `writes` holds the right-hand side for each, given a way to name a member. */
 const HOMES = {
-  loop: (writes) => `export function run(list) {
+  loop: (writes: Sides) => `export function run(list) {
     ${each(writes, (_, at) => `let v${at} = { x: ${at} };`)}
     while (more()) { ${each(writes, (write, at) => `v${at} = ${write((n) => `v${n}`)};`)} }
     ${each(writes, (_, at) => questions(`v${at}`))}
   }`,
-  variables: (writes) => `${each(writes, (_, at) => `let v${at} = { x: ${at} };`)}
+  variables: (writes: Sides) => `${each(writes, (_, at) => `let v${at} = { x: ${at} };`)}
     ${each(writes, (write, at) => `export function set${at}(list) { v${at} = ${write((n) => `v${n}`)}; }`)}
     export function run() { ${each(writes, (_, at) => questions(`v${at}`))} }`,
-  fields: (writes) => `export class State {
+  fields: (writes: Sides) => `export class State {
     ${each(writes, (_, at) => `v${at} = { x: ${at} };`)}
     ${each(writes, (write, at) => `set${at}(list) { this.v${at} = ${write((n) => `this.v${n}`)}; }`)}
     run() { ${each(writes, (_, at) => questions(`this.v${at}`))} }
   }`,
-  laterWrites: (writes) => `export function run(list) {
+  laterWrites: (writes: Sides) => `export function run(list) {
     const state = { ${each(writes, (_, at) => `v${at}: { x: ${at} },`)} };
     ${each(writes, (write, at) => `if (more()) state.v${at} = ${write((n) => `state.v${n}`)};`)}
     ${each(writes, (_, at) => questions(`state.v${at}`))}
   }`,
 };
 
-const questions = (member) => `ask(${member}.x); ask(${member}.timeout); fetch('https://shop.example.com/', ${member});`;
+const questions = (member: string) => `ask(${member}.x); ask(${member}.timeout); fetch('https://shop.example.com/', ${member});`;
 
 export interface Ring {
   readonly home: keyof typeof HOMES;
@@ -61,6 +65,6 @@ export const rings: fc.Arbitrary<Ring> = fc.record({
 
 /** Each member has two calls of `ask` and one of `fetch`, and none has a timeout. */
 export function textOfRing({ home, writes }: Ring): string {
-  const sides = writes.map((write, at) => (name) => WRITES[write](name((at + 1) % writes.length)));
+  const sides = writes.map((write, at) => (name: Naming) => WRITES[write](name((at + 1) % writes.length)));
   return `const renewed = (options) => ({ ...options, headers: {} });\nconst same = (options) => options;\n${NEXT_HOP}\n${HOMES[home](sides)}\n`;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyse } from '../../../src/engine/analyse.ts';
-import { possibleValuesOf } from '../../../src/link/values/abstract.ts';
+import { possibleValuesOf, type Abstract } from '../../../src/link/values/abstract.ts';
 import { rings, textOfRing } from '../../support/cycles.ts';
 import { programOf } from '../../support/program.ts';
 import { scratch } from '../../support/scratch.ts';
@@ -10,11 +10,14 @@ const numRuns = Number(process.env.PROPERTY_RUNS ?? 150);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
 /** Returns a function that describes a value of the text, with the order of its alternatives and their members. */
-function valuesOf(text) {
+function valuesOf(text: string) {
   const program = programOf({ 'a.js': text });
   const unit = program.unit('a.js');
-  const shape = (value) => [value.fallback, ...possibleValuesOf(value).map((one) => [one.is, one.value, one.ref?.id])];
-  const told = (id) => {
+  const shape = (value: Abstract): unknown[] => [
+    value.fallback,
+    ...possibleValuesOf(value).map((one) => [one.is, 'value' in one ? one.value : undefined, 'ref' in one ? one.ref.id : undefined]),
+  ];
+  const told = (id: number) => {
     const value = program.evaluate({ unit, id });
     return JSON.stringify([shape(value), shape(program.property(value, 'x'))]);
   };

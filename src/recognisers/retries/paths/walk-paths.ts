@@ -311,9 +311,8 @@ export class PathWalker {
 
   private runFinallyForJumps(block: Block, jumps: readonly Jump[]): void {
     const groups = groupBy(jumps, ({ kind, label }) => `${kind} ${label ?? ''}`);
-    for (const [, [jump, ...more]] of groups) {
-      if (jump !== undefined) for (const path of this.runFinally(block, [jump, ...more], groups.size)) this.jumps.push({ ...jump, path });
-    }
+    for (const group of groups.values())
+      for (const path of this.runFinally(block, group, groups.size)) this.jumps.push({ ...group[0], path });
   }
 
   private runFinally(block: Block, exits: readonly { readonly path: Path }[], exitCount: number): Paths {
