@@ -25,8 +25,6 @@ export const VERIFY_SWITCH = heuristic(
   ['verify', 'verify-full', 'trustAll'],
   ['verified', 'verifyEmail', 'restricted'],
 );
-/** A switch that is meant for a local run, whatever sets it. */
-export const NON_PRODUCTION_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
 /** The option that holds the host. */
 export const HOST_OPTION = heuristic(/^host(name)?$/, ['hostname'], ['port']);
 /** An option whose URL is connected to. */

@@ -15,11 +15,34 @@ export const SETTINGS_HOLDER = heuristic(
   ['config', 'env', 'configService', 'appConfig'],
   ['order', 'req', 'paypalConfig'],
 );
-export const PRODUCTION_STAGE = heuristic(/^prod(?:uction)?$/i, ['production', 'PROD'], ['products']);
-export const OTHER_STAGE = heuristic(/^(?:dev(?:elop(?:ment)?)?|local(?:host)?|test(?:ing)?|staging)$/i, ['dev', 'LOCAL'], ['live']);
+/** The key of a setting that is about the program itself. */
+export const OWN_SETTING_KEY = heuristic(/^(?:(?:app|server)\.)?\w+$/, ['env', 'app.env'], ['paypal.environment']);
+/** A path through what a caller sent. */
+export const REQUEST_DATA_PATH = heuristic(/(?:^|\.)(?:body|query|params|data|payload)\./, ['req.body.env'], ['context.env']);
+/** A call that reads a setting by its name. */
+export const STAGE_SETTING_GETTER = heuristic(
+  /(?:conf(?:ig\w*)?|settings|env|\bapp)\.get(?:OrThrow)?$/i,
+  ['config.get', 'this.configService.getOrThrow'],
+  ['req.get', 'searchParams.get'],
+);
+export const PRODUCTION_STAGE = heuristic(/^prod/i, ['production', 'prod-eu'], ['staging']);
+export const DEVELOPMENT_STAGE = heuristic(/^(?:dev(?:elop(?:ment)?)?|local(?:host)?)$/i, ['dev', 'LOCAL'], ['developer']);
+export const TEST_STAGE = heuristic(/^test(?:ing)?$/i, ['test'], ['staging']);
+/** A stage that is known not to be production, though it may be deployed. */
+export const OTHER_STAGE = heuristic(
+  /^(?:dev(?:elop(?:ment)?)?|local(?:host)?|test(?:ing)?|staging|ci|qa|uat|e2e|preview|sandbox)(?![a-z])/i,
+  ['staging', 'qa', 'dev-eu'],
+  ['live', 'deployment'],
+);
 export const DEVELOPMENT_FLAG = heuristic(/^(?:is_?dev(?:elopment)?(?:_?(?:env|mode))?|__DEV__)$/i, ['isDev', '__DEV__'], ['isDevice']);
+/** A switch that is meant for a local run, whatever sets it. */
+export const NON_PRODUCTION_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
 
-/** serverless-offline and `serverless invoke local` set these variables to `true`. */
-export const LOCAL_RUNNER_VARIABLE = heuristic(/^IS_(?:OFFLINE|LOCAL)$/, ['IS_OFFLINE', 'IS_LOCAL'], ['IS_LOCAL_STORAGE']);
-/** The address of a stand-in for a cloud service. */
+/** Variables that are set for serverless-offline, `serverless invoke local`, LocalStack and Google's emulators. */
+export const LOCAL_RUNNER_VARIABLE = heuristic(
+  /^(?:IS_(?:OFFLINE|LOCAL)|USE_(?:EMULATOR|LOCALSTACK)|LOCALSTACK_HOST(?:NAME)?|(?:FIRE\w+|PUBSUB|STORAGE)_EMULATOR_HOST)$/,
+  ['IS_OFFLINE', 'IS_LOCAL', 'LOCALSTACK_HOST', 'FIRESTORE_EMULATOR_HOST'],
+  ['IS_LOCAL_STORAGE', 'DISABLE_EMULATOR', 'ANDROID_EMULATOR_HOST'],
+);
+/** May be the address of a stand-in for a cloud service. */
 export const EMULATOR_NAME = heuristic(/emulator|localstack/i, ['LOCALSTACK_HOST', 'emulatorHost'], ['host']);

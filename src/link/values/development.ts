@@ -2,15 +2,17 @@
 import type { Value, ValueId } from '../../extract/file-facts.ts';
 import {
   DEVELOPMENT_FLAG,
+  DEVELOPMENT_STAGE,
   EMULATOR_NAME,
   LOCAL_RUNNER_VARIABLE,
   NODE_ENV_NAME,
+  NON_PRODUCTION_FLAG,
   OTHER_STAGE,
   PRODUCTION_STAGE,
-  SETTINGS_HOLDER,
+  STAGE_SETTING_GETTER,
   STAGE_VARIABLE,
+  TEST_STAGE,
 } from '../heuristics/development-mode.ts';
-import { argumentId } from '../ir/calls.ts';
 import { exitsOf } from '../ir/exits.ts';
 import { literalAt } from '../ir/literals.ts';
 import { isNegation } from '../ir/negation.ts';
@@ -21,34 +23,59 @@ import { defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type Ref } from './abstract.ts';
 import { callees } from './callee.ts';
 import { stringOf } from './constant-string.ts';
+import { implementations } from './implementations.ts';
+import { laterWritesTo } from './later-writes.ts';
 import { importedExpression } from './modules.ts';
-import { lastSegment, valueName } from './name.ts';
+import { calleeText, lastSegment, valueName } from './name.ts';
+import { isOwnSetting, keyAt, ownStageAt } from './own-settings.ts';
 import type { Program } from './program.ts';
 
+/** What may decide a test. Each level accepts those before it. Only `certain` may remove code; the others excuse one kind of fault. */
+export const EVIDENCE = {
+  /** The program's own stage says that the code is not deployed. */
+  certain: 0,
+  /** Whatever is named like a stage is not production: `options.env === 'qa'`. */
+  stageName: 1,
+  /** Whatever is named like a switch for a local run is on: `isLocal`. */
+  switchName: 2,
+  /** Any word hints at a stand-in: `driver === 'local'`, `this.emulatorHost`. */
+  hint: 3,
+} as const;
+export type Evidence = (typeof EVIDENCE)[keyof typeof EVIDENCE];
+
 /** The value of a condition in production. Undefined if the deployment stage does not decide it. */
-export function inProduction(program: Program, unit: FileUnit, test: ValueId, depth = 0): boolean | undefined {
-  const value = depth > limits.values.environmentTest ? undefined : unit.value(test);
-  const truthAt = (id: ValueId): boolean | undefined => inProduction(program, unit, id, depth + 1);
-  switch (value?.kind) {
-    case undefined:
-      return undefined;
-    case 'unary':
-      return isNegation(value) ? not(truthAt(value.operand)) : undefined;
-    case 'binary':
-      return compared(program, unit, value);
-    case 'choice':
-      return joined(value.operator, value.options.map(truthAt));
-    default: {
-      if (isDevelopmentFlag(unit, test)) return false;
-      const definition = definitionOf(program, unit, test);
-      return definition && definitionInProduction(program, definition.unit, definition.id);
-    }
-  }
+export function inProduction(program: Program, unit: FileUnit, test: ValueId, evidence: Evidence = EVIDENCE.certain): boolean | undefined {
+  const truthAt = (id: ValueId, depth: number): boolean | undefined =>
+    depth > limits.values.environmentTest ? undefined : (byForm(id, depth + 1) ?? byName(unit, id, evidence));
+  const byForm = (id: ValueId, depth: number): boolean | undefined => {
+    const value = unit.value(id);
+    if (value?.kind === 'unary') return isNegation(value) ? not(truthAt(value.operand, depth)) : undefined;
+    if (value?.kind === 'binary') return compared(program, unit, value, evidence);
+    if (value?.kind !== 'choice') return byDefinition(program, unit, id, evidence);
+    const parts = value.options.map((option) => truthAt(option, depth));
+    return joined(value.operator, parts);
+  };
+  return truthAt(test, 0);
+}
+
+function byName(unit: FileUnit, id: ValueId, evidence: Evidence): false | undefined {
+  if (evidence < EVIDENCE.switchName) return undefined;
+  const name = lastSegment(valueName(unit, id));
+  return NON_PRODUCTION_FLAG.test(name) || (evidence === EVIDENCE.hint && EMULATOR_NAME.test(name)) ? false : undefined;
+}
+
+function byDefinition(program: Program, unit: FileUnit, id: ValueId, evidence: Evidence): boolean | undefined {
+  const isFlag = isDevelopmentFlag(unit, id);
+  if (isFlag && unit.value(id)?.kind === 'import') return false;
+  const truths = definitionsOf(program, unit, id).map((one) => one && definitionInProduction(program, one.unit, one.id, evidence));
+  if (truths.length === 0 && isFlag) truths.push(false);
+  const truth = truths.every((one) => one === truths[0]) ? truths[0] : undefined;
+  return truth === undefined || mayBeReplaced(program, unit, id) ? undefined : truth;
 }
 
 const definitionInProduction = defineQuery(
-  (program: Program, unit: FileUnit, id: ValueId): boolean | undefined => inProduction(program, unit, id),
-  { initial: undefined, variant: (_program, _unit, id) => id },
+  (program: Program, unit: FileUnit, id: ValueId, evidence: Evidence): boolean | undefined => inProduction(program, unit, id, evidence),
+  { initial: undefined, variant: (_program, _unit, id, evidence) => [id, evidence].join() },
 );
 
 function not(truth: boolean | undefined): boolean | undefined {
@@ -62,78 +89,85 @@ function joined(operator: string, parts: readonly (boolean | undefined)[]): bool
   return parts.includes(undefined) ? undefined : !deciding;
 }
 
-function compared(program: Program, unit: FileUnit, { operator, left, right }: Extract<Value, { kind: 'binary' }>): boolean | undefined {
+function compared(program: Program, unit: FileUnit, test: Extract<Value, { kind: 'binary' }>, evidence: Evidence): boolean | undefined {
+  const { operator, left, right } = test;
   if (!/^[!=]==?$/.test(operator)) return undefined;
-  const same = areEqual(program, unit, left, right) ?? areEqual(program, unit, right, left);
+  const same = areEqual(program, unit, left, right, evidence) ?? areEqual(program, unit, right, left, evidence);
   return operator.startsWith('!') ? not(same) : same;
 }
 
 /** Whether the setting has that value in production. A text that names no known stage, such as `live`, decides nothing. */
-function areEqual(program: Program, unit: FileUnit, setting: ValueId, constant: ValueId): boolean | undefined {
-  if (literalAt(unit, constant) === 'true') return isDevelopmentFlag(unit, setting) ? false : undefined;
-  const name = stageSettingAt(program, { unit, id: setting });
-  const text = name === undefined ? '' : (stringOf(program, { unit, id: constant }) ?? '');
-  if (PRODUCTION_STAGE.test(text)) return true;
-  // A `mode` of `local` or `test` is often that of a store or of a payment provider.
-  const isAmbiguous = name === 'mode' && !/^dev/i.test(text);
-  return OTHER_STAGE.test(text) && !isAmbiguous ? false : undefined;
+function areEqual(program: Program, unit: FileUnit, setting: ValueId, constant: ValueId, evidence: Evidence): boolean | undefined {
+  const literal = literalAt(unit, constant);
+  if (literal === 'true') return isDevelopmentFlag(unit, setting) ? false : undefined;
+  if (evidence === EVIDENCE.hint && DEVELOPMENT_STAGE.test(String(literal))) return false;
+  const value = unit.value(setting);
+  const hasDefault = value?.kind === 'choice' && (value.operator === '??' || value.operator === '||');
+  const read = hasDefault ? value.options[0] : setting;
+  const mayBeStage = STAGE_VARIABLE.test(lastSegment(keyAt(unit, read))) || unit.value(read)?.kind === 'import';
+  const text = mayBeStage ? (stringOf(program, { unit, id: constant }) ?? '') : '';
+  const isProduction = PRODUCTION_STAGE.test(text);
+  if (!isProduction && !OTHER_STAGE.test(text)) return undefined;
+  const isLenient = evidence !== EVIDENCE.certain;
+  if (isLenient && isNamedAsStage(unit, read)) return isProduction;
+  const stage = ownStageAt(program, { unit, id: read });
+  return stage !== undefined && (isLenient || decidesEveryDeployment(stage, text)) ? isProduction : undefined;
 }
 
-/** The name of the setting, if it holds the stage: `process.env.STAGE ?? 'dev'`, `config.get('env')`, but not `order.stage`. */
-function stageSettingAt(program: Program, { unit, id }: Ref): string | undefined {
-  const value = unit.value(id);
-  const hasDefault = value?.kind === 'choice' && (value.operator === '??' || value.operator === '||');
-  const read = hasDefault ? value.options[0] : id;
-  const word = unit.identifier(read) ?? '';
-  if (NODE_ENV_NAME.test(word)) return word;
-  const name = settingAt(unit, read) ?? '';
-  if (STAGE_VARIABLE.test(name)) return name;
-  const mayBeCopy = STAGE_VARIABLE.test(word) || unit.value(read)?.kind === 'import';
-  const [copied] = mayBeCopy ? possibleValuesOf(program.evaluate({ unit, id: read })) : [];
-  return copied?.is === 'environment' && STAGE_VARIABLE.test(copied.name) ? copied.name : undefined;
+/** Staging and previews are deployed too. They differ from production in `STAGE`, but by convention not in `NODE_ENV`. */
+function decidesEveryDeployment(stage: string, text: string): boolean {
+  if (text === 'production') return NODE_ENV_NAME.test(stage);
+  // A `mode` of `local` or `test` is often that of a store or of a payment provider.
+  if (/^mode$/i.test(stage) && !/^dev/i.test(text)) return false;
+  return DEVELOPMENT_STAGE.test(text) || TEST_STAGE.test(text);
+}
+
+/** `options.env` and `config.get('paypal.environment')`, whoever's stage that is. */
+function isNamedAsStage(unit: FileUnit, id: ValueId): boolean {
+  if (!STAGE_VARIABLE.test(lastSegment(keyAt(unit, id)))) return false;
+  const call = unit.callOf(id);
+  return call === undefined ? unit.value(id)?.kind === 'member' : STAGE_SETTING_GETTER.test(calleeText(unit, call));
 }
 
 /** `config.isDev`, `process.env.IS_OFFLINE`, `process.env.LOCALSTACK_HOST`, but not `user.isDev`. */
 function isDevelopmentFlag(unit: FileUnit, id: ValueId): boolean {
-  const name = settingAt(unit, id) ?? '';
-  const isVariable = unit.value(id)?.kind !== 'import' && (LOCAL_RUNNER_VARIABLE.test(name) || EMULATOR_NAME.test(name));
-  return isVariable || DEVELOPMENT_FLAG.test(name);
+  const name = lastSegment(keyAt(unit, id));
+  const isVariable = unit.value(id)?.kind !== 'import' && LOCAL_RUNNER_VARIABLE.test(name);
+  return (isVariable || DEVELOPMENT_FLAG.test(name)) && isOwnSetting(unit, id);
 }
 
-/** The name under which the program's own settings are read: `env` for an import of that name, `config.env` and `config.get('app.env')`. */
-function settingAt(unit: FileUnit, id: ValueId): string | undefined {
-  const value = unit.value(id);
-  if (value?.kind === 'import' || value?.kind === 'global') return value.name;
+/** Whether other code writes the member that is read or called, or a subclass has a method of its own in its place. */
+function mayBeReplaced(program: Program, unit: FileUnit, id: ValueId): boolean {
   const call = unit.callOf(id);
-  const isGetter = /^get(?:OrThrow)?$/.test(unit.methodName(call));
-  const holder = value?.kind === 'member' ? value.object : unit.receiverId(call);
-  const key = isGetter ? literalAt(unit, argumentId(call, 0)) : unit.identifier(id);
-  return holder !== undefined && typeof key === 'string' && holdsSettings(unit, holder, key) ? lastSegment(key) : undefined;
+  if (laterWritesTo(program, { unit, id: call?.callee ?? id }).length > 0) return true;
+  const receiver = unit.receiverId(call);
+  const owners = receiver === undefined ? [] : possibleValuesOf(program.evaluate({ unit, id: receiver }));
+  return owners.some((owner) => {
+    const declared = owner.is === 'instance' ? owner.unit.class(owner.class) : undefined;
+    if (owner.is !== 'instance' || declared === undefined) return false;
+    const method = program.property(owner, unit.methodName(call));
+    return implementations(program, owner.unit, declared.value)
+      .map((instance) => program.property(instance, unit.methodName(call)))
+      .some((own) => own.is !== 'function' || method.is !== 'function' || own.unit !== method.unit || own.function !== method.function);
+  });
 }
 
-/** `config`, `this.config` and a Worker's `context.env`. Not `tenant.settings`, which are data. */
-function holdsSettings(unit: FileUnit, id: ValueId, key: string): boolean {
-  const name = lastSegment(valueName(unit, id));
-  // Express and Koa keep `NODE_ENV` under this key.
-  if (name === 'app') return key === 'env';
-  if (!SETTINGS_HOLDER.test(name)) return false;
-  const root = rootOf(unit.facts, id);
-  return name === 'env' || root === id || ['import', 'module', 'global', 'this', 'object'].includes(unit.value(root)?.kind ?? '');
-}
-
-/** The test behind a name: that of an imported constant, of a member of the settings, or of a function that only returns it. */
-function definitionOf(program: Program, unit: FileUnit, id: ValueId): Ref | undefined {
+/**
+ * The tests behind a name: that of an imported constant, of a member of the settings, or of a function that only returns it.
+ * An alternative that is no test is undefined.
+ */
+function definitionsOf(program: Program, unit: FileUnit, id: ValueId): readonly (Ref | undefined)[] {
   const value = unit.value(id);
-  if (value?.kind === 'result') return returnedTest(program, unit, id);
+  if (value?.kind === 'result') return [returnedTest(program, unit, id)].filter((test) => test !== undefined);
   if (value?.kind === 'variable') {
     const [write, another] = unit.binding(value.binding)?.writes ?? [];
-    return write === undefined || another !== undefined ? undefined : { unit, id: write.value };
+    return write === undefined || another !== undefined ? [] : [{ unit, id: write.value }];
   }
-  if (!['import', 'module', 'this', 'object'].includes(unit.value(rootOf(unit.facts, id))?.kind ?? '')) return undefined;
+  if (!['import', 'module', 'this', 'object'].includes(unit.value(rootOf(unit.facts, id))?.kind ?? '')) return [];
   const exported = importedExpression(program, { unit, id });
-  if (exported !== undefined) return exported;
-  const held = program.evaluate({ unit, id });
-  return held.is === 'computed' ? held.ref : undefined;
+  if (exported !== undefined) return [exported];
+  const tests = possibleValuesOf(program.evaluate({ unit, id })).map((held) => (held.is === 'computed' ? held.ref : undefined));
+  return tests.some((test) => test !== undefined) ? tests : [];
 }
 
 function returnedTest(program: Program, unit: FileUnit, id: ValueId): Ref | undefined {

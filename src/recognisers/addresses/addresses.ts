@@ -3,7 +3,7 @@ import { callsTo } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { literalAt, locate, OBJECT, operands, type CallEvent, type FileUnit, type Value, type ValueId } from '../../link/ir/index.ts';
 import type { AddressLiteral } from '../../link/program-facts.ts';
-import { inProduction, runsWhenDeployed, type Program } from '../../link/values/index.ts';
+import { EVIDENCE, inProduction, runsWhenDeployed, type Program } from '../../link/values/index.ts';
 import { classify, type ParsedAddress } from './classify.ts';
 import { isPayloadArgument, takesAddress, wrapperAddressArguments } from './wrapper-arguments.ts';
 
@@ -72,7 +72,7 @@ export function remoteCallLiterals(program: Program, unit: FileUnit): ReadonlyMa
 }
 
 const useAt = (program: Program, unit: FileUnit, call: CallEvent): Use =>
-  runsWhenDeployed(program, unit, call) ? directUse : { ...fallbackUse, development: true };
+  runsWhenDeployed(program, unit, call, EVIDENCE.stageName) ? directUse : { ...fallbackUse, development: true };
 
 /** Adds the literals that flow into an argument. A property of their use holds only if it holds on every path. */
 function recordLiterals(program: Program, unit: FileUnit, argument: ValueId, start: Use, found: Map<ValueId, Use>): void {
@@ -130,7 +130,7 @@ function choiceAlternatives(program: Program, unit: FileUnit, value: Extract<Val
   const [first] = value.options;
   // In `'10.0.0.1' || process.env.HOST` the variable is never read.
   if ((value.operator === '||' || value.operator === '??') && literalAt(unit, first)) return withUse([first], directUse);
-  const truth = value.test === undefined ? undefined : inProduction(program, unit, value.test);
+  const truth = value.test === undefined ? undefined : inProduction(program, unit, value.test, EVIDENCE.stageName);
   if (truth === undefined) return withUse(value.options, fallbackUse);
   return value.options.map((id, index) => ({ id, use: (index === 0) === truth ? directUse : { ...fallbackUse, development: true } }));
 }

@@ -1,11 +1,11 @@
 /** Settings that turn the check of a server's certificate off. */
 import { transport } from '../../catalog/index.ts';
 import { flowsTo, madeOf } from '../../link/dataflow/index.ts';
-import { HOST_OPTION, INSECURE_OPT_IN, NON_PRODUCTION_FLAG, VERIFY_SWITCH } from '../../link/heuristics/index.ts';
+import { HOST_OPTION, INSECURE_OPT_IN, VERIFY_SWITCH } from '../../link/heuristics/index.ts';
 import { EXPRESSION, guardsOfExpression, locate, operands, usesOf } from '../../link/ir/index.ts';
 import type { FileUnit, ObjectLiteral, Span, ValueId } from '../../link/ir/index.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
-import { inProduction, namesInExpression, stringsIn, textOf, valueName, type Program } from '../../link/values/index.ts';
+import { EVIDENCE, inProduction, namesInExpression, stringsIn, textOf, type Program } from '../../link/values/index.ts';
 import { hostScope } from '../addresses/index.ts';
 import { onlyInspectsCertificate } from './inspection.ts';
 
@@ -42,7 +42,7 @@ export function unverifiedIn(program: Program, unit: FileUnit): readonly Transpo
 
 /** `rejectUnauthorized: isProduction`, `rejectUnauthorized: settings.verify`. */
 function whenFalse(program: Program, unit: FileUnit, id: ValueId | undefined): 'development' | 'opt-in' {
-  return id !== undefined && inProduction(program, unit, id) === true ? 'development' : 'opt-in';
+  return id !== undefined && inProduction(program, unit, id, EVIDENCE.stageName) === true ? 'development' : 'opt-in';
 }
 
 /** `new https.Agent({ requestCert: true })`, `new Pool({ ssl: { requestCert: true } })`. */
@@ -82,9 +82,8 @@ function unverifiedUrlsIn(program: Program, unit: FileUnit): readonly TransportS
 
 function conditionAt(program: Program, unit: FileUnit, span: Span): Extract<TransportSite, { kind: 'unverified' }>['when'] {
   for (const { test, wanted } of guardsOfExpression(unit, span)) {
-    if (inProduction(program, unit, test) === !wanted) return 'development';
-    const isLocalSwitch = wanted && NON_PRODUCTION_FLAG.test(valueName(unit, test).split('.').at(-1) ?? '');
-    if (isLocalSwitch || testsSetting(unit, test)) return 'opt-in';
+    if (inProduction(program, unit, test, EVIDENCE.switchName) === !wanted) return 'development';
+    if (testsSetting(unit, test)) return 'opt-in';
   }
   const around = unit.index.objects.filter(({ id }) => contains(unit.value(id)?.span, span));
   const isLocal = around

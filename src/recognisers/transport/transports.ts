@@ -4,7 +4,7 @@ import { CONNECTION_URL_OPTION, PAYLOAD_OPTION } from '../../link/heuristics/ind
 import { argumentId, callsNamed, locate, type FileUnit, type ValueId } from '../../link/ir/index.ts';
 import type { TransportSite } from '../../link/program-facts.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
-import { argument, calleeOf, runsWhenDeployed, type Program } from '../../link/values/index.ts';
+import { argument, calleeOf, EVIDENCE, runsWhenDeployed, type Program } from '../../link/values/index.ts';
 import { hostScope, remoteCallLiterals } from '../addresses/index.ts';
 import { unverifiedIn } from './certificates.ts';
 
@@ -69,7 +69,7 @@ const payloadsIn = defineLocalQuery(({ facts, index }: FileUnit): ReadonlySet<Va
 
 function insecureChannelsIn(program: Program, unit: FileUnit): readonly TransportSite[] {
   return callsNamed(unit, [transport.insecureCredentials]).flatMap((call): readonly TransportSite[] => {
-    if (calleeOf(program, { unit, call }).is !== 'operation' || !runsWhenDeployed(program, unit, call)) return [];
+    if (calleeOf(program, { unit, call }).is !== 'operation' || !runsWhenDeployed(program, unit, call, EVIDENCE.stageName)) return [];
     const client = unit.facts.calls.find((one) => argumentId(one, 1) === call.result);
     const address = client && argument(program, { unit, call: client }, 0);
     const [, host = ''] = (address?.is === 'constant' ? /^(?:dns:\/*)?([\w.-]+)(?::\d+)?$/.exec(String(address.value)) : null) ?? [];

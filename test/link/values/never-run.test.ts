@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { EVIDENCE, type Evidence } from '../../../src/link/values/development.ts';
 import { deadCodeSpans } from '../../../src/link/values/never-run.ts';
 import { programOf } from '../../support/program.ts';
 
@@ -40,7 +41,10 @@ describe('dead code', () => {
 const STAGE = `export const isProd = process.env.NODE_ENV === 'production';
   export const current = process.env.NODE_ENV ?? 'development';
   export enum Stage { Live = 'production', Dev = 'development' }
-  export const flags = { live: process.env.STAGE === 'prod' };
+  export const flags = { live: isProd, mirror: !isProd };
+  export function mirror(on) { flags.mirror = on; }
+  export const vendor = { config: { env: process.env.PAYPAL_ENV ?? 'sandbox', isDev: !isProd || process.env.DEBUG === '1' } };
+  export const own = { env: process.env.NODE_ENV };
   export let switched = process.env.NODE_ENV === 'test';
   export function turnOn() { switched = true; }
   export function isProduction() { return isProd; }
@@ -50,15 +54,33 @@ const STAGE = `export const isProd = process.env.NODE_ENV === 'production';
   export function ping() { return pong(); }
   export function pong() { return !ping(); }`;
 
-function isSkipped(condition: string): boolean {
+/** Whether `send()` is skipped in a method that has this body. */
+function skips(body: string, evidence?: Evidence): boolean {
   const text = `import config from 'config';
-    import { current, flags, isLaptop, isLater, isMocked, isProd, isProduction, ping, Stage, switched } from './stage.ts';
+    import { current, flags, isLaptop, isLater, isMocked, isProd, isProduction, own, ping, Stage, switched, vendor } from './stage.ts';
     import * as stage from './stage.ts';
-    export function answer(order, context) { if (${condition}) send(); }`;
+    class Desk {
+      fixed = !isProd;
+      toggled = !isProd;
+      constructor(private config, private configService) {}
+      turnOn() { this.toggled = true; }
+      isQuiet() { return !isProd; }
+      isLoud() { return !isProd; }
+      async answer(order, context, settings, req, isLocal) {
+        const environment = await load(order);
+        for (const env of order.environments) { ${body} }
+      }
+    }
+    class LoudDesk extends Desk { isLoud() { return true; } }`;
   const program = programOf({ 'a.ts': text, 'stage.ts': STAGE });
   const unit = program.unit('a.ts');
   if (unit === undefined) throw new Error('no facts');
-  return deadCodeSpans(program, unit).some((span) => text.slice(...span) === 'send()');
+  const at = text.indexOf('send()');
+  return deadCodeSpans(program, unit, evidence).some(([start, end]) => start <= at && at < end);
+}
+
+function isSkipped(condition: string, evidence?: Evidence): boolean {
+  return skips(`if (${condition}) send();`, evidence);
 }
 
 describe('a branch for development', () => {
@@ -81,6 +103,11 @@ describe('a branch for development', () => {
     'Stage.Live !== current',
     '!isProduction()',
     'isLaptop() && order.isDraft',
+    "own.env !== 'production'",
+    "this.configService.get('app.env') === 'development'",
+    'process.env.FIRESTORE_EMULATOR_HOST',
+    'this.fixed',
+    'this.isQuiet()',
   ])('is behind %s', (condition) => {
     expect(isSkipped(condition)).toBe(true);
   });
@@ -108,5 +135,51 @@ describe('a branch for development', () => {
     'ping()',
   ])('is not behind %s', (condition) => {
     expect(isSkipped(condition)).toBe(false);
+  });
+
+  test.each([
+    ["environment.stage === 'dev'", 'stageName'],
+    ["env.stage === 'dev'", 'stageName'],
+    ["env.STAGE === 'dev'", 'stageName'],
+    ["settings.environment === 'development'", 'stageName'],
+    ["req.body.env.STAGE === 'dev'", 'stageName'],
+    ["this.config.environment === 'test'", 'stageName'],
+    ["vendor.config.env === 'development'", 'stageName'],
+    ["this.configService.get('plaid.env') === 'development'", 'stageName'],
+    ["process.env.NODE_ENV === 'staging'", 'stageName'],
+    ["process.env.NODE_ENV === 'qa'", 'stageName'],
+    ["process.env.VERCEL_ENV !== 'production'", 'stageName'],
+    ["process.env.STAGE !== 'prod-eu'", 'stageName'],
+    ["process.env.MODE === 'test'", 'stageName'],
+    ['isLocal', 'switchName'],
+    ['settings.isDev', 'switchName'],
+    ['vendor.config.isDev', 'switchName'],
+    ["process.env.STORAGE_DRIVER === 'local'", 'hint'],
+    ['process.env.ANDROID_EMULATOR_URL', 'hint'],
+    ['config.disableEmulator', 'hint'],
+  ] as const)('is behind %s only from the level %s on', (condition, level) => {
+    const levels = Object.values(EVIDENCE);
+    expect(levels.filter((evidence) => isSkipped(condition, evidence))).toEqual(levels.slice(EVIDENCE[level]));
+  });
+
+  test.each([
+    "process.env.NODE_ENV === 'deployment'",
+    "process.env.DISABLE_EMULATOR === 'true'",
+    'flags.mirror',
+    'this.toggled',
+    'this.isLoud()',
+  ])('is at no level behind %s', (condition) => {
+    expect(Object.values(EVIDENCE).filter((evidence) => isSkipped(condition, evidence))).toEqual([]);
+  });
+
+  test.each([
+    ['isProd || send();', true],
+    ['!isProd || send();', false],
+    ['if (!isProd) note(); else throw new Error(); send();', true],
+    ['if (isProd) note(); else throw new Error(); send();', false],
+    ['if (!isProd) { function later() { send(); } keep(later); }', true],
+    ['if (isProd) { function later() { send(); } keep(later); }', false],
+  ])('holds the call in `%s`: %s', (body, expected) => {
+    expect(skips(body, EVIDENCE.stageName)).toBe(expected);
   });
 });

@@ -2,10 +2,12 @@
  * Recognises a client that replaces the production client during development:
  * `isLocal ? new S3Client({ endpoint: 'http://localhost:4566' }) : new S3Client({})`. Only the production client is reported.
  */
-import { EMULATOR_NAME } from '../../../link/heuristics/index.ts';
-import { literalProperties, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { POSSIBLE_ADDRESS_OPTION } from '../../../link/heuristics/index.ts';
+import { literalProperties, type ValueId } from '../../../link/ir/index.ts';
 import {
   callees,
+  EVIDENCE,
+  inProduction,
   knownPrefix,
   possibleValuesOf,
   runsWhenDeployed,
@@ -35,20 +37,15 @@ const LOCAL_ADDRESS = /^(?:[a-z][a-z+]{0,20}:\/\/)?(?:localhost|127\.0\.0\.1|0\.
 
 /** Where a client connects to, judging by the conditions around its construction and by its arguments and options. */
 function localityOf(program: Program, { unit, call, frame }: CallRef): 'local' | 'local-by-default' | 'remote' {
-  if (!runsWhenDeployed(program, unit, call)) return 'local';
-  const settings = call.arguments.flatMap(({ value: id }) =>
-    unit.value(id)?.kind === 'object' ? literalProperties(unit, id).map(({ value }) => value) : [id],
+  if (!runsWhenDeployed(program, unit, call, EVIDENCE.hint)) return 'local';
+  const settings = call.arguments.flatMap(({ value: id }): readonly { readonly key: string; readonly value: ValueId }[] =>
+    unit.value(id)?.kind === 'object' ? literalProperties(unit, id) : [{ key: 'address', value: id }],
   );
-  if (settings.some((id) => namesEmulator(unit, id))) return 'local';
+  const addresses = settings.filter(({ key }) => POSSIBLE_ADDRESS_OPTION.test(key));
+  // `endpoint: this.emulatorHost` is not set in production.
+  if (addresses.some(({ value: id }) => inProduction(program, unit, id, EVIDENCE.hint) === false)) return 'local';
   const isLocal = (address: Abstract): boolean => LOCAL_ADDRESS.test(knownPrefix(program, address));
-  const possibleValues = settings.map((id) => possibleValuesOf(program.evaluate({ unit, id, frame })));
+  const possibleValues = settings.map(({ value: id }) => possibleValuesOf(program.evaluate({ unit, id, frame })));
   if (possibleValues.some((values) => values.every(isLocal))) return 'local';
   return possibleValues.some((values) => values.some(isLocal)) ? 'local-by-default' : 'remote';
-}
-
-/** `this.emulatorHost`, `emulatorHost`. */
-function namesEmulator(unit: FileUnit, id: ValueId): boolean {
-  const value = unit.value(id);
-  if (value?.kind === 'member') return typeof value.property === 'string' && EMULATOR_NAME.test(value.property);
-  return value?.kind === 'variable' && EMULATOR_NAME.test(unit.binding(value.binding)?.name ?? '');
 }
