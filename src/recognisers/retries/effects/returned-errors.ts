@@ -1,8 +1,9 @@
 /** A retry that waits for an exception never repeats a call that reports its failure as `{ data: null, error }`, unless that is thrown. */
 import { Mentions } from '../../../link/dataflow/index.ts';
-import { callsWithin, enclosingTries, functionBody, isInCatch, nodesIn, type Span, type Value } from '../../../link/ir/index.ts';
+import { alwaysLeaves, argumentIds, callsWithin, contains, enclosingTries, functionBody, isInCatch } from '../../../link/ir/index.ts';
+import { nodesIn, type Block, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
-import { followErrorResult } from '../../errors/index.ts';
+import { followErrorResult, isLog } from '../../errors/index.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayThrowAfter } from './failure-visibility.ts';
 
@@ -32,23 +33,46 @@ function mayFailOnResult(program: Program, ref: CallRef, isInRetry: boolean, isR
   // In the retry itself, `if (row) return row;` starts another attempt without an exception.
   if (isInRetry && testsOfResult(ref).length > 0) return true;
   const block = isInRetry ? enclosingTries(ref.unit, ref.call).at(0)?.block : undefined;
-  return mayThrowAfter(program, ref, block) || readsUntestedResult(ref, isRequest);
+  return mayThrowAfter(program, ref, block) || readsUntestedResult(ref, isRequest) || passesUntestedResult(program, ref, block);
 }
 
-/** The branches, loops and conditional expressions that test the result of the call. */
+/** The branches, loops and conditional expressions that test the result of the call, each with the code that it guards. */
 function testsOfResult({ unit, call }: CallRef): readonly Span[] {
   const result = new Mentions(unit, [call.result]);
   const regions = nodesIn(functionBody(unit, call.function)).filter((node) => node.kind === 'branch' || node.kind === 'loop');
   const choices = unit.facts.values.filter((value) => value.kind === 'choice');
-  return [...regions, ...choices].filter(({ test }) => test !== undefined && result.in(test)).map(({ span }) => span);
+  return [...regions, ...choices]
+    .filter(({ test }) => test !== undefined && result.in(test))
+    .map((one) => {
+      // `if (error) return null;` guards all that follows, and `if (error) log(error);` none of it.
+      const guardsRest = one.kind === 'branch' && [...one.then, ...one.else].some(alwaysLeaves);
+      return guardsRest ? [one.span[0], Infinity] : one.span;
+    });
 }
 
-/** `return data.id` throws a `TypeError` after a failure, unless a test of the result comes first. */
+/** `withTimeout(insert(row), 3000)` may reject although the row was written, and `toDto(data)` may throw after a failure. */
+function passesUntestedResult(program: Program, { unit, call }: CallRef, block: Block = functionBody(unit, call.function)): boolean {
+  const result = new Mentions(unit, [call.result]);
+  const tests = testsOfResult({ unit, call });
+  const isPromiseOrData = (id: ValueId): boolean => {
+    const value = unit.value(id);
+    return !(value?.kind === 'member' && value.property === 'error') && result.in(id);
+  };
+  return nodesIn(block).some((node) => {
+    if (node.kind !== 'call' || node === call || !argumentIds(node).some(isPromiseOrData)) return false;
+    // A test does not guard the call whose outcome it tests: `if (await withTimeout(insert(row), 3000))`.
+    const isGuarded = tests.some((span) => contains(span, node.span)) && !contains(node.span, call.span);
+    return !isGuarded && !isLog(program, unit, node);
+  });
+}
+
+/** `return data.id` throws a `TypeError` after a failure, unless a test of the result guards it. */
 function readsUntestedResult({ unit, call }: CallRef, isRequest: boolean): boolean {
   const result = new Mentions(unit, [call.result]);
-  const firstTest = Math.min(...testsOfResult({ unit, call }).map(([start]) => start));
+  const tests = testsOfResult({ unit, call });
   const readsMember = (value: Value): boolean => {
-    if (value.kind !== 'member' || value.optional || value.span[0] >= firstTest || !result.in(value.object)) return false;
+    if (value.kind !== 'member' || value.optional || !result.in(value.object)) return false;
+    if (tests.some((span) => contains(span, value.span))) return false;
     // The request's own result is always an object, and so is a query that is still being built.
     return unit.value(value.object)?.kind === 'member' || (!isRequest && unit.value(value.object)?.kind === 'awaited');
   };
