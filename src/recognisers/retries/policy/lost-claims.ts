@@ -3,7 +3,8 @@ import { callsBehind } from '../../../link/dataflow/index.ts';
 import { argumentIds, callsWithin, contains, enclosing, enclosingTries, EXPRESSION, functionBody } from '../../../link/ir/index.ts';
 import { atomsOf, guardsOf, isInCatch, OBJECT, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
-import { callsRejectedBy, claimOf, mayBeSameStore, sideEffectsOfCalls, type ReachedEffect } from '../../../models/side-effects/index.ts';
+import { callsRejectedBy, claimOf, mayBeSameStore, normaliseColumnName, sideEffectsOfCalls } from '../../../models/side-effects/index.ts';
+import type { ReachedEffect, SideEffect } from '../../../models/side-effects/index.ts';
 import { outcomeOfTest } from '../attempts/failure-test.ts';
 import { impliesEquality } from '../conditions/admitted-errors.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
@@ -60,7 +61,7 @@ function reportsMiss(program: Program, { unit, call: use }: CallRef, write: Reac
   return !mayHideFailure && testsResult && !testsFailure && callsRejectedBy(program, claimOf(program, write)).length > 0;
 }
 
-/** Whether each attempt passes the claim something that it has just read from the same table. */
+/** Whether each attempt passes the claim something that it has just read from the same table, where a taken row is left out. */
 function picksRowAgain(program: Program, { effect: write, hops: [claim] }: ReachedEffect): boolean {
   if (claim === undefined) return false;
   const { unit, call } = claim;
@@ -69,5 +70,13 @@ function picksRowAgain(program: Program, { effect: write, hops: [claim] }: Reach
     .calls.filter((input) => input.function === call.function && (loop === undefined || contains(loop.span, input.span)))
     .map((input) => ({ unit, call: input }));
   const { effects } = sideEffectsOfCalls(program, inputs);
-  return effects.some(({ effect }) => effect.operation === 'read' && mayBeSameStore(effect.resource, write.resource));
+  const reads = effects.filter(({ effect }) => effect.operation === 'read' && mayBeSameStore(effect.resource, write.resource));
+  const taken = columnsShowingClaim(write);
+  return reads.some(({ effect }) => effect.filter.some(({ column }) => taken.includes(column)));
+}
+
+/** The columns that a claim sets or, if those are not seen, tests. One that it only tests, such as the tenant, is the same afterwards. */
+function columnsShowingClaim({ statement, filter }: SideEffect): readonly string[] {
+  const written = statement.written.map(({ name }) => normaliseColumnName(name));
+  return (written.length > 0 ? written : filter.map(({ column }) => column)).filter((column) => column !== 'id');
 }
