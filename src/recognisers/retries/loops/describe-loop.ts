@@ -49,7 +49,7 @@ export function describeLoop(program: Program, retry: RetryLoop): RetryConstruct
   const endsOnSuccess = paths.exitsOnSuccess || repeatsUntilFlagChanges(retry) || repeatsUntilAssigned(retry) || pagination !== undefined;
   const ownBound = boundFor();
   const mayHoldRequest = ownBound.by === 'shutdown' && endsOnSuccess && purpose !== 'connection';
-  const isNoLimit = mayHoldRequest ? flagsOutlastingRequest(program, { unit, function: loop.function }) : undefined;
+  const isNoLimit = mayHoldRequest ? flagsOutlastingRequest(program, { unit, function: loop.function }, region.span) : undefined;
 
   // A bound or delay that depends on a parameter is evaluated again with the arguments (the frame) of each caller.
   const bound = isNoLimit === undefined ? ownBound : boundFor(undefined, isNoLimit);

@@ -1,18 +1,20 @@
 /** Whether a request waits for a retry that only the end of the process stops. Such a flag is no limit for that request. */
 import { callbackEdgeOf, functionOf, someCaller, type CallEdge, type FunctionRef } from '../../../link/callgraph/index.ts';
-import { functionAndParents, variableReadBy, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { contains, functionAndParents, variableReadBy, type FileUnit, type FunctionId, type Span } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
 import { isWaitedFor, runsCallbackInline } from '../../../models/calls/index.ts';
+import { responseBefore } from '../../../models/completion/index.ts';
 import { entriesIn } from '../../../models/entries/index.ts';
+import { boundAround } from '../../deadlines/index.ts';
 import type { FlagTest } from './attempts.ts';
 import { isWithin, outsideCallersOf, receivingCalls } from './nested-functions.ts';
 
 /** Returns a test for the flags that never end the wait of a request, or undefined if no request is seen to wait for `retrying`. */
-export function flagsOutlastingRequest(program: Program, retrying: FunctionRef): FlagTest | undefined {
-  const isLeftRunning = (edge: CallEdge): boolean =>
-    !isWaitedFor(edge) || (edge.label === 'callback' && !runsCallbackInline(program, edge));
-  if (!runsForRequest(program, retrying, isLeftRunning)) return undefined;
+export function flagsOutlastingRequest(program: Program, retrying: FunctionRef, loop?: Span): FlagTest | undefined {
+  const firstCall = loop && retrying.unit.callsIn(retrying.function).find(({ span }) => contains(loop, span));
+  if (firstCall !== undefined && responseBefore(retrying.unit, firstCall) !== undefined) return undefined;
+  if (!runsForRequest(program, retrying, (edge) => freesRequest(program, edge))) return undefined;
   return (flag) => {
     const setters = settersOf(flag);
     // The retry may set its own flag after some attempts, and a request may set one when its client leaves.
@@ -21,6 +23,13 @@ export function flagsOutlastingRequest(program: Program, retrying: FunctionRef):
       runsForRequest(program, { unit: flag.unit, function: setter }, () => false);
     return setters.length > 0 && !setters.some(mayEndOneWait);
   };
+}
+
+/** Whether the response does not depend on the end of the call: it is left running, follows the response, or is raced with a timer. */
+function freesRequest(program: Program, edge: CallEdge): boolean {
+  const { unit, call } = edge;
+  const isLeftRunning = !isWaitedFor(edge) || (edge.label === 'callback' && !runsCallbackInline(program, edge));
+  return isLeftRunning || responseBefore(unit, call) !== undefined || boundAround(program, unit, call) !== undefined;
 }
 
 /** The function that waits for `new Promise(…)`, if `fn` is inside its executor. */
