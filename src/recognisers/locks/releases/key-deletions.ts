@@ -2,6 +2,7 @@
  * Which plain deletes in the acquiring file remove the lock's key? Keys are compared by their text, so this also finds
  * `cache.del('lock:' + id)` through a cache wrapper, and in another function than the holder.
  */
+import { callersOf, functionOf, someCaller } from '../../../link/callgraph/index.ts';
 import {
   DELETE_ENTITY,
   FORCED_RELEASE,
@@ -35,7 +36,8 @@ export function lockDeletionsInFile(program: Program, acquire: CallRef, acquisit
   const byOthers = deletionsIn(program, unit).filter(({ site, keys }) => {
     const isInAcquirer = [acquire, primitive.ref].some((ref) => ref.unit === unit && shareTopLevelFunction(unit, ref.call, site.call));
     const deletesLock = !isInAcquirer && keys.some((key) => isKeyOfSameLock(key, lockKey, site, acquire));
-    return deletesLock && !deletesWholeEntity(site) && !dropsLockWithData(program, site, lockKey);
+    if (!deletesLock || deletesWholeEntity(site)) return false;
+    return !dropsLockWithData(program, site, lockKey) || isCalledByHolder(program, site, acquire, acquisition);
   });
   return [...byHolder, ...byOthers].filter(({ command, site, mayCheckOwner, ownerOmitted }) => {
     const isReportedInHelper = ownerOmitted && command.unit === primitive.ref.unit;
@@ -83,9 +85,21 @@ function dropsLockWithData(program: Program, ref: CallRef, lockKey: KeyText): bo
   const { unit, call } = ref;
   const name = enclosingFunctionName(ref);
   const isNamedForLock = RELEASE_WORD.test(name) || mentionsLock(`${name} ${enclosingClassName(unit, call.function)}`);
-  if (isNamedForLock || !(INVALIDATES_ENTRY.test(name) || DELETE_ENTITY.test(name))) return false;
+  if (isNamedForLock || !INVALIDATES_ENTRY.test(name)) return false;
   const holdsData = (key: KeyText): boolean => hasLiteralText(key) && key.pattern !== lockKey.pattern && !mentionsLock(key.words);
   return deletionsIn(program, unit).some(({ site, keys }) => site.call.function === call.function && keys.some(holdsData));
+}
+
+/** Whether a caller of the deleting function has called the one that takes the lock and leaves it held, as `begin(id)` does. */
+function isCalledByHolder(program: Program, site: CallRef, acquire: CallRef, acquisition: Acquisition): boolean {
+  // A script may store the rebuilt value and release the lock in one step.
+  const scripts = acquire.unit.callsIn(acquire.call.function).filter((call) => acquire.unit.callName(call).startsWith('eval'));
+  const isLeftHeld = ![...releasesInFunction(program, acquire, acquisition), ...scripts].some((call) => startsAfter(call, acquire.call));
+  const takings = isLeftHeld ? callersOf(program, functionOf(acquire)) : [];
+  const followsTaking = ({ unit, call }: CallRef): boolean =>
+    takings.some((taking) => taking.unit === unit && shareTopLevelFunction(unit, taking.call, call) && startsAfter(call, taking.call));
+  // The holder may release through one helper of its own.
+  return takings.length > 0 && someCaller(program, functionOf(site), { matches: followsTaking, maxDepth: 2 }) === 'yes';
 }
 
 /** A delete in `forceUnlock` or `clearStaleLocks`, or one that clears a stale lock before the function acquires it. */
