@@ -12,7 +12,7 @@ import {
   isReturned,
   usesOfValue,
 } from '../../link/ir/index.ts';
-import type { CallEvent, FileUnit, FunctionId, ValueId } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Use, ValueId } from '../../link/ir/index.ts';
 import { variableNamesOf } from '../../link/values/index.ts';
 import { isAwaitedLater, lastOfChain } from '../calls/index.ts';
 
@@ -76,12 +76,13 @@ export function readsResponse(unit: FileUnit, call: CallEvent): boolean {
   if (unit.callName(call) !== 'json' || call.arguments.length > 0) return false;
   const before = unit.callOf(unit.receiverId(call));
   if (before !== undefined) return unit.callName(before) === 'clone';
-  const isRead = (id: ValueId): boolean =>
-    variableNamesOf(unit, id).length > 0 ||
-    usesOfValue(unit, id).some((use) =>
-      use.as === 'same' && unit.value(use.by)?.kind === 'awaited' ? isRead(use.by) : use.as !== 'return',
-    );
-  return !isReturned(call) && isRead(call.result);
+  const isKept = (id: ValueId): boolean => variableNamesOf(unit, id).length > 0 || usesOfValue(unit, id).some(({ as }) => as !== 'return');
+  // Reading gives a promise. `const sent = res.json()` and `res.json().status(200)` do not treat the result as one.
+  const usesPromise = (use: Use): boolean => {
+    if (use.as === 'object') return use.property === 'then' || use.property === 'catch';
+    return use.as === 'same' && unit.value(use.by)?.kind === 'awaited' ? isKept(use.by) : use.as !== 'return';
+  };
+  return !isReturned(call) && usesOfValue(unit, call.result).some(usesPromise);
 }
 
 /** The callbacks of a call and of the methods chained to it that run on success. */
