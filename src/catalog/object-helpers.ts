@@ -6,3 +6,6 @@ export const objectHelpers = {
   /** The functions of these packages, `Object` and `Reflect` that may change their first argument. */
   mutating: /^(?:assign|extend|merge|mergeWith|set)$/,
 } as const;
+
+/** Packages whose field decorators only record a check, and write nothing to the field. */
+export const validatingDecorators: ReadonlySet<string> = new Set(['class-validator']);

@@ -2,11 +2,14 @@
 import { objectHelpers } from '../../catalog/index.ts';
 import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
 import { argumentIds } from '../ir/calls.ts';
+import { functionBody } from '../ir/enclosing.ts';
+import { returnedIds } from '../ir/exits.ts';
 import { fieldParameter } from '../ir/functions.ts';
 import { append } from '../ir/group-by.ts';
-import { rootOf } from '../ir/operands.ts';
+import { ALIAS, OBJECT, operands, rootOf } from '../ir/operands.ts';
 import { contains } from '../ir/span.ts';
 import type { FileUnit } from '../ir/unit.ts';
+import { getOrCreate } from '../query/get-or-create.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import { moduleBaseName } from './name.ts';
 
@@ -14,7 +17,7 @@ export type WritePlace = { readonly target: ValueId; readonly name?: string } & 
   | { readonly by: 'assignment'; readonly value: ValueId | undefined; readonly isTopLevel: boolean }
   /** A field of a subclass, which is the `target`. */
   | { readonly by: 'override'; readonly value: ValueId }
-  | { readonly by: 'merge'; readonly sources: readonly ValueId[] }
+  | { readonly by: 'merge'; readonly call: CallEvent; readonly sources: readonly ValueId[] }
   /** The target is passed to a function, which may write to it. */
   | { readonly by: 'call'; readonly call: CallEvent; readonly position: number }
 );
@@ -58,15 +61,21 @@ function* overridesIn(unit: FileUnit): Generator<WritePlace> {
 }
 
 /**
- * Whether the target is in a literal, an import, `this`, a new instance or a variable of the module. To evaluate every other argument
- * and table of a file would lead through most of its calls.
+ * Whether the target is in a literal, an import, `this`, a new instance, a getter or a variable of the module. To evaluate every other
+ * argument and table of a file would lead through most of its calls.
  */
 export function isEasyToResolve(unit: FileUnit, target: ValueId): boolean {
   const root = unit.value(rootOf(unit.facts, target));
   if (root?.kind === 'variable') return unit.binding(root.binding)?.function === 0;
   if (root?.kind !== 'result') return ['object', 'class', 'import', 'module', 'this'].includes(root?.kind ?? '');
   const call = unit.call(root.call);
-  return call?.construct === true || call?.function === 0;
+  return call !== undefined && (call.construct || call.function === 0 || mayBeGetter(unit, call));
+}
+
+/** `getSettings()` and `Settings.current()`, which may give the same object to every caller. */
+function mayBeGetter(unit: FileUnit, call: CallEvent): boolean {
+  if (call.construct || call.arguments.length > 0) return false;
+  return ['function', 'class', 'import', 'module'].includes(unit.value(rootOf(unit.facts, call.callee))?.kind ?? '');
 }
 
 function placesAt(unit: FileUnit, call: CallEvent): readonly WritePlace[] {
@@ -74,11 +83,13 @@ function placesAt(unit: FileUnit, call: CallEvent): readonly WritePlace[] {
   // The evaluator itself sees what becomes of the literal in `Object.assign({ tries: 3 }, options)`.
   const isWrittenInPlace = (id: ValueId): boolean => {
     const value = unit.value(id);
-    return (value?.kind === 'object' || value?.kind === 'result') && contains(call.span, value.span);
+    if (value?.kind !== 'object' && value?.kind !== 'result') return false;
+    const maker = unit.callOf(id);
+    return contains(call.span, value.span) && !(maker !== undefined && mayBeGetter(unit, maker));
   };
   if (isMerge(unit, call)) {
     const [target, ...sources] = given;
-    return target === undefined || isWrittenInPlace(target) ? [] : [{ by: 'merge', target, sources }];
+    return target === undefined || isWrittenInPlace(target) ? [] : [{ by: 'merge', target, call, sources }];
   }
   return given.flatMap((target, position) =>
     isEasyToResolve(unit, target) && !isWrittenInPlace(target) ? [{ by: 'call', target, call, position }] : [],
@@ -96,7 +107,25 @@ function isMerge(unit: FileUnit, call: CallEvent): boolean {
 
 /** `settings` for `settings.bank`, and `Api` for `new Api()`. A default export and a whole module go by the name of their file. */
 export function importedWordOf(unit: FileUnit, id: ValueId): string | undefined {
-  const root = unit.value(rootOf(unit.facts, id, ['member', 'callee']));
+  const root = unit.value(rootOf(unit.facts, id, ['member', 'callee', 'choice']));
   if (root?.kind === 'import' && root.name !== 'default' && root.name !== '*') return root.name;
   return root?.kind === 'import' || root?.kind === 'module' ? moduleBaseName(root.specifier) : undefined;
+}
+
+const heldByExports = defineLocalQuery((): Map<ValueId, ReadonlySet<ValueId>> => new Map());
+
+/** The values that an importer can reach through an export: `bank` in `{ bank }`, and what a function or method returns. */
+export function heldByExport(unit: FileUnit, exported: ValueId): ReadonlySet<ValueId> {
+  return getOrCreate(heldByExports(unit), exported, () => {
+    const held = new Set([exported]);
+    for (const id of held) for (const part of partsOf(unit, id)) held.add(part);
+    return held;
+  });
+}
+
+function partsOf(unit: FileUnit, id: ValueId): readonly ValueId[] {
+  const value = unit.value(id);
+  if (value?.kind === 'function') return returnedIds(functionBody(unit, value.function));
+  if (value?.kind !== 'class') return value === undefined ? [] : operands(unit.facts, value, [...ALIAS, ...OBJECT, 'member']);
+  return unit.facts.functions.flatMap((fn) => (fn.class === value.class && fn.static === true ? fn.value : []));
 }

@@ -14,6 +14,7 @@ const CHANGES = [
   ['Object.assign(settings, { value: NEXT })', true],
   ['Object.assign(settings, JSON.parse(process.env.SETTINGS))', true],
   ['settings[process.env.KEY] = NEXT', true],
+  ['const chosen = process.env.KEY ? settings : {}; chosen[process.env.KEY] = NEXT', true],
   ['((target) => { target.value = NEXT; })(settings)', true],
   ['settings.other = NEXT', false],
   ['Object.assign(settings, { other: NEXT })', false],
@@ -73,5 +74,57 @@ describe.each(USES)('a member that starts as $first', ({ rule, first, next, use,
   it('may be replaced by a decorator', async () => {
     const declaration = `class Settings { @FromEnvironment() value = ${first}; } export const settings = new Settings();`;
     expect(await isReported(declaration, '')).toBe(!isFaultAtFirst);
+  });
+
+  it('is not replaced by a validator', async () => {
+    const declaration = `import { IsDefined } from 'class-validator';
+      class Settings { @IsDefined() value = ${first}; } export const settings = new Settings();`;
+    expect(await isReported(declaration, '')).toBe(isFaultAtFirst);
+  });
+
+  it.each([
+    ['Object.assign(getSettings(), { value: NEXT })', true],
+    ['function set(key) { const all = getSettings(); all[key] = NEXT; } set(process.env.KEY)', true],
+    ['((target) => { target.value = NEXT; })(getSettings())', true],
+    ['Object.assign(config.settings, { value: NEXT })', true],
+    ['Object.assign(Config.current(), { value: NEXT })', true],
+    ['Object.assign(getSettings(), { other: NEXT })', false],
+  ])('may be replaced through another export by %s: %s', async (change, isWritten) => {
+    const declaration = `export const settings = { value: ${first} }; export const config = { settings };
+      export function getSettings() { return settings; } export class Config { static current() { return settings; } }`;
+    const changing = `import { Config, config, getSettings } from './settings'; ${change.replace('NEXT', next)}`;
+    expect(await isReported(declaration, changing)).toBe(isFaultAtFirst !== isWritten);
+  });
+
+  it.each([
+    ['another instance', `class Settings { value = FIRST; } const make = () => new Settings(); new Settings().value = NEXT;`],
+    [
+      'a subclass',
+      `class Settings { value = FIRST; } class Own extends Settings { set() { this.value = NEXT; } } const make = () => new Settings();`,
+    ],
+    ['another copy', `const make = () => ({ value: FIRST }); export const own = () => Object.assign(make(), { value: NEXT });`],
+  ])('is not replaced by a write to %s', async (_name, code) => {
+    const declaration = `${code.replace('FIRST', first).replace('NEXT', next)} export const settings = make();`;
+    expect(await isReported(declaration, '')).toBe(isFaultAtFirst);
+  });
+});
+
+describe('a timeout of 0 in a field of `this`', () => {
+  it.each([
+    ['class Fast extends Api { timeout = 500; } class Slow extends Api {} const all = [new Fast(), new Slow()];', true],
+    ['class Fast extends Api { timeout = 500; } const all = [new Fast()];', false],
+    ['class Fast extends Api { constructor() { super(); this.timeout = 500; } } const all = [new Fast()];', false],
+    ['const fast = new Api(); fast.timeout = 500; const all = [fast, new Api()];', true],
+    ['const fast = new Api(); fast.timeout = 500; const all = [fast];', false],
+    ['const fast = new Api(); const other = new Api(); fast.timeout = 500; other.timeout = 900; const all = [fast, other];', false],
+  ])('is reported beside %s: %s', async (instances, expected) => {
+    const root = scratch({
+      'package.json': JSON.stringify({ dependencies: { axios: '^1.7.0', express: '^4.21.0' } }),
+      'src/index.ts': `import axios from 'axios'; import express from 'express';
+        class Api { timeout = 0; load() { return axios.get('https://rates.acme.dev', { timeout: this.timeout }); } } ${instances}
+        express().get('/', async (req, res) => res.json(await Promise.all(all.map((api) => api.load())))).listen(3000);`,
+    });
+    const { findings } = await analyse({ root });
+    expect(findings.some(({ rule }) => rule === 'require-timeout')).toBe(expected);
   });
 });
