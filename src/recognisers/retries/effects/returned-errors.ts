@@ -50,10 +50,21 @@ function testsOfResult({ unit, call }: CallRef): readonly Span[] {
     });
 }
 
+/** The code under a test of the result, with the right side of `data && data.id`. */
+function guardedSpans({ unit, call }: CallRef): readonly Span[] {
+  const result = new Mentions(unit, [call.result]);
+  const rightSides = unit.facts.values.flatMap((value): readonly Span[] => {
+    const isGuard = value.kind === 'choice' && value.operator === '&&' && result.in(value.options[0]);
+    const right = isGuard ? unit.value(value.options[1]) : undefined;
+    return right === undefined ? [] : [right.span];
+  });
+  return [...testsOfResult({ unit, call }), ...rightSides];
+}
+
 /** `withTimeout(insert(row), 3000)` may reject although the row was written, and `toDto(data)` may throw after a failure. */
 function passesUntestedResult(program: Program, { unit, call }: CallRef, block: Block = functionBody(unit, call.function)): boolean {
   const result = new Mentions(unit, [call.result]);
-  const tests = testsOfResult({ unit, call });
+  const tests = guardedSpans({ unit, call });
   const isPromiseOrData = (id: ValueId): boolean => {
     const value = unit.value(id);
     return !(value?.kind === 'member' && value.property === 'error') && result.in(id);
@@ -69,7 +80,7 @@ function passesUntestedResult(program: Program, { unit, call }: CallRef, block: 
 /** `return data.id` throws a `TypeError` after a failure, unless a test of the result guards it. */
 function readsUntestedResult({ unit, call }: CallRef, isRequest: boolean): boolean {
   const result = new Mentions(unit, [call.result]);
-  const tests = testsOfResult({ unit, call });
+  const tests = guardedSpans({ unit, call });
   const readsMember = (value: Value): boolean => {
     if (value.kind !== 'member' || value.optional || !result.in(value.object)) return false;
     if (tests.some((span) => contains(span, value.span))) return false;
