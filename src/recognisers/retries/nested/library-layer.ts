@@ -3,21 +3,16 @@
  * The retries come from a plugin, from an option such as `new OpenAI({ maxRetries: 5 })`, or from the library's default.
  */
 import type { RetryFacts } from '../../../catalog/schema.ts';
-import { search } from '../../../link/dataflow/index.ts';
 import { locate } from '../../../link/ir/index.ts';
 import type { RetryLayer } from '../../../link/program-facts.ts';
 import {
   calleeText,
-  creationOptions,
   effectOf,
   hasAutomaticIdempotencyKey,
   invocationOperations,
-  libraryCalleeOf,
   optionAt,
   optionsArgument,
-  optionsIncludingUnresolved,
   possibleValuesOf,
-  refKeys,
 } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, LibraryValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/settings/index.ts';
@@ -25,7 +20,8 @@ import { configuredAttempts, singleAttemptOption } from '../options/attempt-limi
 import type { AttemptLimit, RetryConfig } from '../options/config.ts';
 import { defaultAttemptsInVersion } from '../options/default-versions.ts';
 import { defaultSkipsRequest, pluginSkipsRequest, retriedMethods } from '../options/http-methods.ts';
-import { switchOfRequest, type OptionSource } from '../options/retry-switch.ts';
+import { clientFactoryOf, clientLineage, optionSources } from '../options/option-sources.ts';
+import { switchOfRequest } from '../options/retry-switch.ts';
 import { layerWithAttempts } from './layer.ts';
 import { retryPluginOf } from './retry-plugins.ts';
 
@@ -141,28 +137,6 @@ export function inheritsUnretriedMethod(program: Program, ref: CallRef, callee: 
     .map((source) => optionAt(program, source.options, effect.option))
     .find(({ is }) => is === 'constant');
   return method?.is === 'constant' && retriedMethods(program, facts, options)?.includes(String(method.value).toUpperCase()) === false;
-}
-
-/** The options of the call and then those of its clients, in order of precedence. */
-function optionSources(program: Program, ref: CallRef, { operation, on }: OperationCallee): readonly OptionSource[] {
-  const sources: OptionSource[] = [{ ref, options: optionsIncludingUnresolved(program, ref, operation.options ?? []) }];
-  for (const { creation } of clientLineage(program, on)) {
-    if (creation !== undefined) sources.push({ ref: creation, options: creationOptions(program, creation) });
-  }
-  return sources;
-}
-
-/** The client, followed by the clients that it derives from, as with `base.extend(options)`. */
-function clientLineage(program: Program, client: LibraryValue | undefined): readonly LibraryValue[] {
-  const keyOf = refKeys();
-  return search(client === undefined ? [] : [client], {
-    key: (current) => (current.creation === undefined ? current : keyOf({ ...current.creation, id: current.creation.call.result })),
-    next: (current) => [clientFactoryOf(program, current)?.on ?? current.from].filter((parent) => parent !== undefined),
-  }).visited;
-}
-
-function clientFactoryOf(program: Program, { creation }: LibraryValue): OperationCallee | undefined {
-  return creation && libraryCalleeOf(program, creation);
 }
 
 function maySetAttempts(program: Program, { attempts }: RetryFacts, options: Abstract): boolean {
