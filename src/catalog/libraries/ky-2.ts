@@ -55,7 +55,7 @@ export default {
   retries: {
     request: {
       ...ky1.retries.request,
-      methods: { ...ky1.retries.request.methods, byDefault: [...ky1.retries.request.methods.byDefault, 'QUERY'] },
+      methods: { path: 'retry.methods', byDefault: [...ky1.retries.request.methods.byDefault, 'QUERY'], accumulates: true },
       evidence: [
         { kind: 'proven', result: 'lab/results/ky-2.json#retries.request' },
         { kind: 'source', version: '2.2.0', file: 'distribution/utils/normalize.js', says: 'it retries QUERY, which 2.0.0 did not' },

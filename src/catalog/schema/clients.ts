@@ -168,6 +168,8 @@ export interface ValueOperation extends OperationBase {
    * `axios.create` is a client operation instead.
    */
   readonly inherits?: boolean;
+  /** A key of `retries`, for a call that configures a client and inherits nothing: `ky.create({ retry })`. */
+  readonly retry?: string;
   /** With `inherits`: the call sets one option. Its first argument is the name, and its second the value: `option('signal', signal)`. */
   readonly setsNamedOption?: true;
   /** The call only gives a type to the argument at this position, and returns it: `defineConfig(options)`. */

@@ -135,7 +135,13 @@ export interface RetryFacts {
     readonly apart?: string;
     readonly byDefault: readonly string[];
     readonly named?: readonly string[];
+    /** The list of a request or a derived client is added to the one that it inherits. Otherwise it replaces that. */
+    readonly accumulates?: true;
+    /** A bare count on a request or a derived client, as in `retry: 2`, discards the inherited list. */
+    readonly resetByCount?: true;
   };
+  /** Requests name the retrying client in this `option`. The functions in `streamsBody` cannot send a body a second time. */
+  readonly passedAs?: { readonly option: string; readonly streamsBody: readonly string[] };
   /** The only HTTP statuses that are retried. Other responses and lost connections are not. */
   readonly answers?: readonly number[];
   /** Of the 4xx statuses, only these are retried. Absent: not known. */

@@ -24,6 +24,11 @@ export function assignsKeyHeader(program: Program, ref: CallRef): boolean {
     .some((receivers) => receivers === 'any' || callPathOf(ref).some(({ call }) => receivers.includes(call)));
 }
 
+/** Whether the file assigns a key header outside any request, as a hook does. */
+export function assignsKeyHeaderInHook(program: Program, unit: FileUnit): boolean {
+  return assignmentsIn(program, unit).includes('any');
+}
+
 const assignmentsIn = defineQuery((program: Program, unit: FileUnit): readonly Receivers[] => [
   ...[...unit.index.memberWrites].flatMap(([headers, writes]) =>
     writes.filter(({ property }) => isKeyHeader(String(property))).map((write) => receiversOf(program, unit, headers, write.function)),

@@ -13,10 +13,10 @@ import { disablesRetries } from './single-attempt.ts';
 /** The number of request wrappers for each client whose callers are examined. */
 const MAX_WRAPPERS = 8;
 
-/** The requests of the client that `creation`, such as `got.extend({ retry })`, returns. */
-export function effectsOfClient(program: Program, creation: CallRef): Effects {
+/** The requests of the client that `creation`, such as `axios.create()`, returns, and any `others` that go through it. */
+export function effectsOfClient(program: Program, creation: CallRef, others: readonly CallRef[] = []): Effects {
   const direct = usesOfClient(program, creation.unit, creation.call).map(({ ref }) => ref);
-  return effectsOfRequests(program, [...direct, ...requestsInCallees(program, creation)]);
+  return effectsOfRequests(program, [...direct, ...requestsInCallees(program, creation), ...others]);
 }
 
 /** The requests of the client in `axiosRetry(client)`, which is the argument at `position`. */
@@ -43,7 +43,7 @@ export function withInterceptedRequests(program: Program, unit: FileUnit, retry:
 }
 
 /** The requests inside `post`, if the file that creates the client calls `post(client, url, body)`. */
-function requestsInCallees(program: Program, { unit, call: creation }: CallRef): readonly CallRef[] {
+export function requestsInCallees(program: Program, { unit, call: creation }: CallRef): readonly CallRef[] {
   const isRequestOnClient = (callee: Callee): boolean =>
     callee.is === 'operation' && callee.operation.is === 'remote-call' && callee.on?.creation?.call === creation;
   return callsTo(program, unit, 'function')
@@ -67,7 +67,7 @@ function defaultClientRequests(program: Program, from: FileUnit, library: Librar
     );
 }
 
-function effectsOfRequests(program: Program, requests: readonly CallRef[]): Effects {
+export function effectsOfRequests(program: Program, requests: readonly CallRef[]): Effects {
   if (requests.length === 0) return UNKNOWN_EFFECTS;
   const retried = requests
     .filter(({ unit, call }) => !call.arguments.some(({ value }) => disablesRetries(program, unit, value)))

@@ -19,6 +19,15 @@ export function retriedMethods(program: Program, { methods }: RetryFacts, option
   return methodsInArray(program, unsplitOptionValues(program, options, methods?.path)) ?? methods?.byDefault;
 }
 
+/** The methods that these options list. 'unresolved' if they may list others. */
+export function listedMethods(program: Program, { methods }: RetryFacts, options: Abstract): readonly string[] | 'unresolved' | undefined {
+  if (methods?.path === undefined) return undefined;
+  const { open, written } = lookUpOption(program, options, methods.path);
+  if (written.length === 0) return open ? 'unresolved' : undefined;
+  const listed = written.flatMap(({ value }) => methodsInArray(program, [value]) ?? UNRESOLVED_METHOD);
+  return listed.includes(UNRESOLVED_METHOD) ? 'unresolved' : listed;
+}
+
 /** Removes the writes if the library cannot duplicate them. */
 export function withoutUnretriedWrites(program: Program, site: OptionSite, effects: Effects): Effects {
   if (bypassesMethodRules(program, site) || duplicatesWrites(program, site)) return effects;

@@ -7,7 +7,7 @@ import { throwsNotReady, throwsOnBooleanQuery, throwsUntilQuantityReached } from
 import { sourceCallsOf } from '../attempts/retried-calls.ts';
 import { isActivityProxy } from '../effects/activity-proxies.ts';
 import { decoratedMethods, functionsPassedAt, receivesInstance } from '../effects/call-inputs.ts';
-import { effectsOfClient, effectsOfPluginClient } from '../effects/client-uses.ts';
+import { effectsOfPluginClient } from '../effects/client-uses.ts';
 import {
   effectsOfCalls,
   effectsOfFunction,
@@ -20,6 +20,8 @@ import {
   type Effects,
 } from '../effects/effects.ts';
 import { jobHandlers, jobName } from '../effects/job-handlers.ts';
+import { effectsOfDerivedClient, isDerivedClient } from './derived-clients.ts';
+import { effectsWithDispatched } from './dispatched-requests.ts';
 import { optionsRetryOnlySafeFailures } from './error-filters.ts';
 import { withoutUnretriedWrites } from './http-methods.ts';
 import { allJobsRunOnce } from './overridden-defaults.ts';
@@ -48,8 +50,9 @@ function operationEffects(program: Program, site: OptionSite): Effects {
   } = site;
   // `got(url, { retry })` repeats one request.
   if (operation.is === 'remote-call') return withoutUnretriedWrites(program, site, effectsOfCalls(program, [ref], 'library'));
-  // `got.extend({ retry })` and `axiosRetry(client)` repeat every request of a client.
-  if (operation.is === 'client') return withoutUnretriedWrites(program, site, effectsOfClient(program, ref));
+  // `got.extend({ retry })`, `new RetryAgent(agent)` and `axiosRetry(client)` repeat the requests of a client.
+  if (isDerivedClient(site)) return effectsOfDerivedClient(program, site);
+  if (operation.is === 'client') return withoutUnretriedWrites(program, site, effectsWithDispatched(program, site));
   if (operation.is !== 'retry') return UNKNOWN_EFFECTS;
   if (operation.configures !== undefined) {
     return withoutUnretriedWrites(program, site, effectsOfPluginClient(program, ref, operation.configures));

@@ -78,7 +78,8 @@ export function retryFactsNamed(library: LibraryFacts, name: string | undefined)
 /** The operation's key in the library's `retries`. A factory uses the key of the function or class that it returns. */
 function retryName({ operation, library }: OperationCallee): string | undefined {
   if (operation.is === 'retry' || operation.is === 'remote-call' || operation.is === 'client') return operation.retry;
-  if (operation.is !== 'value' || operation.inherits !== true) return undefined;
+  if (operation.is !== 'value') return undefined;
+  if (operation.inherits !== true) return operation.retry;
   return [false, true]
     .flatMap((withNew) => invocationOperations(library, operation.returns, withNew))
     .map((returned) => (returned.is === 'remote-call' || returned.is === 'client' ? returned.retry : undefined))
