@@ -3,7 +3,7 @@ import { flowsFrom, flowsFromRef, passedValue, sourcesOf } from '../../../link/d
 import { PAYER_ID } from '../../../link/heuristics/index.ts';
 import { ALIAS, argumentIds, CONTENTS, OPERATOR } from '../../../link/ir/index.ts';
 import type { RepeatedEffect } from '../../../link/program-facts.ts';
-import { valueName, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
+import { absent, possibleValuesOf, valueName, type Abstract, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
 import { freshness, isGenerated, type Attempt } from '../requests/fresh-values.ts';
 import { memberSent } from '../requests/payload.ts';
 
@@ -28,6 +28,18 @@ export function assessOperationKey(program: Program, write: CallRef, value: Ref,
   const amount = memberSent(program, write, (name) => name === 'amount');
   const amountVaries = amount !== undefined && program.evaluate(amount).is !== 'constant';
   return amountVaries && identifiesOnlyPayer(value) ? 'unproved' : key;
+}
+
+/** A constant, an environment variable, or a text that is made of those. It cannot tell one operation from the next. */
+export function neverChanges(program: Program, value: Ref): boolean {
+  const isFixed = (one: Abstract): boolean => one.is === 'constant' || one.is === 'environment';
+  const partsOfText = ({ ref }: { readonly ref: Ref }): readonly Abstract[] => {
+    const text = ref.unit.value(ref.id);
+    return text?.kind === 'template' ? text.parts.map((id) => program.evaluate({ ...ref, id })) : [absent];
+  };
+  return possibleValuesOf(program.evaluate(value))
+    .flatMap((one) => (one.is === 'template' ? partsOfText(one).flatMap((part) => possibleValuesOf(part)) : [one]))
+    .every(isFixed);
 }
 
 /** Whether the call's arguments depend on a parameter. A script that makes one fixed request may use a fixed key. */

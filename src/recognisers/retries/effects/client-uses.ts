@@ -2,12 +2,12 @@
 import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { callersOf, callsTo, operationsIn } from '../../../link/callgraph/index.ts';
 import { callsWithin, type FileUnit } from '../../../link/ir/index.ts';
-import type { RetryConstruct } from '../../../link/program-facts.ts';
+import type { RepeatedEffect, RetryConstruct } from '../../../link/program-facts.ts';
 import { callees, libraryCalleeOf, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments, receivesInstance } from './call-inputs.ts';
 import { effectsOfCalls, isHarmful, mergeEffects, UNKNOWN_EFFECTS, type Effects } from './effects.ts';
-import { enclosingWrapper, findHarmfulCaller, isCallerDependent, withCallerKeys } from './request-wrappers.ts';
+import { dependsOnHeaders, enclosingWrapper, findHarmfulCaller, isCallerDependent, withCallerKeys } from './request-wrappers.ts';
 import { disablesRetries } from './single-attempt.ts';
 
 /** The number of request wrappers for each client whose callers are examined. */
@@ -77,11 +77,12 @@ export function effectsOfRequests(program: Program, requests: readonly CallRef[]
   if (effects.runs.some(isHarmful)) return effects;
   // A generic `client.request({ method, url })` may still be a harmful write for a caller of the enclosing function.
   const generic = retried.filter(({ runs }) => runs.some(isCallerDependent));
-  const writes = generic.slice(0, MAX_WRAPPERS).flatMap(({ ref, runs }) => {
-    // A request with a frame has already been evaluated with its caller's arguments.
-    const wrapper = ref.frame === undefined ? enclosingWrapper(ref.unit, ref.call.span[0]) : undefined;
-    const write = wrapper && findHarmfulCaller(program, wrapper, callersOf(program, wrapper), { runs, form: 'option' });
-    return write?.run ?? [];
-  });
-  return { ...effects, runs: [...writes, ...effects.runs] };
+  const writesOfCallers = (isWanted?: (run: RepeatedEffect) => boolean): readonly RepeatedEffect[] =>
+    generic.slice(0, MAX_WRAPPERS).flatMap(({ ref, runs }) => {
+      // A request with a frame has already been evaluated with its caller's arguments.
+      const wrapper = ref.frame === undefined ? enclosingWrapper(ref.unit, ref.call.span[0]) : undefined;
+      const write = wrapper && findHarmfulCaller(program, wrapper, callersOf(program, wrapper), { runs, form: 'option' }, isWanted);
+      return write?.run ?? [];
+    });
+  return { ...effects, runs: [...writesOfCallers(), ...effects.runs, ...writesOfCallers(dependsOnHeaders)] };
 }
