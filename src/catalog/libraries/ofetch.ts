@@ -73,7 +73,7 @@ export default {
     request: {
       asked: 'option',
       form: 'operation',
-      attempts: { paths: ['retry'], counts: 'retries', byDefault: 1, defaultOnlyForReads: true },
+      attempts: { paths: ['retry'], counts: 'retries', byDefault: 1, defaultOnlyForReads: true, disabledByFalse: 'retry' },
       delay: { byDefault: 'none', constant: 'retryDelay', computed: 'retryDelay' },
       jitter: { byDefault: false },
       evidence: [

@@ -19,7 +19,12 @@ it.each([
   ['a read', SIGNED, route("request('GET', '/tickets')"), []],
   ['a search', SIGNED, route("request('POST', '/tickets/search', { title })"), []],
   ['an id in the body', SIGNED, route("request('POST', '/tickets', { id, title })"), []],
-  ['a key beside it', '{ ...(await signer.headers()), ...extra }', route("request('POST', '/tickets', { title }, { 'Idempotency-Key': id })"), []],
+  [
+    'a key beside it',
+    '{ ...(await signer.headers()), ...extra }',
+    route("request('POST', '/tickets', { title }, { 'Idempotency-Key': id })"),
+    [],
+  ],
   ['a caller that turns the retry off', SIGNED, route("request('POST', '/tickets', { title }, { retries: 0 })"), []],
 ])('judges a wrapper with unresolved headers: %s', async (_name, headers, calls, expected) => {
   expect(await raised('require-idempotency-key', wrapper(headers) + calls)).toEqual(expected);

@@ -1,13 +1,14 @@
 /** Which requests does the retry option of `ky.create`, `got.extend` or `ofetch.create` repeat? Nearer options may override it. */
 import { operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
 import { append, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
-import type { RepeatedEffect } from '../../../link/program-facts.ts';
+import type { RepeatedEffect, Unknown } from '../../../link/program-facts.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { effectOf, isPatch, libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/settings/index.ts';
 import { keyFromClient } from '../../../models/side-effects/index.ts';
 import { effectsOfRequests, requestsInCallees } from '../effects/client-uses.ts';
 import { mergeEffects, NO_EFFECTS, UNKNOWN_EFFECTS, type Effects } from '../effects/effects.ts';
+import type { RetrySchedule } from './config.ts';
 import { listedMethods } from './http-methods.ts';
 import { bypassesMethodRules } from './library-rules.ts';
 import { optionSources } from './option-sources.ts';
@@ -33,13 +34,25 @@ export function effectsOfDerivedClient(program: Program, site: OptionSite): Effe
   return mergeEffects(requests.map((request) => effectsOfRequest(program, site, request)));
 }
 
-/** The client sends only writes whose method it does not retry, so its delays never apply. One file cannot show that. */
-export function clientSkipsAllRequests(program: Program, site: OptionSite): boolean {
-  if (!isDerivedClient(site) || program.files === undefined) return false;
-  const requests = requestsOf(program, site);
-  const isSkipped = (request: Request): boolean =>
+const UNUSED: Unknown = { kind: 'unknown', reason: 'no known request waits as these options say' };
+
+/** The client's delays are not judged if each request is sent once, or gets its delay or jitter from other options. */
+export function unusedClientDelay(program: Program, site: OptionSite): Partial<RetrySchedule> | undefined {
+  const requests = isDerivedClient(site) ? requestsOf(program, site) : [];
+  if (requests.length === 0) return undefined;
+  const { delay, jitter } = site.facts;
+  const isSkippedWrite = (request: Request): boolean =>
     effectOf(program, request.ref, request.callee) === 'write' && retriesWrite(program, site, request) === 'no';
-  return requests.length > 0 && requests.every(isSkipped);
+  const retried = requests.filter((request) => countApplies(program, site, request) !== 'no' && !isSkippedWrite(request));
+  const isWrittenIn = ({ options }: OptionSource, path: string | undefined): boolean =>
+    path !== undefined && lookUpOption(program, options, path).written.length > 0;
+  // A client's own option beats the one that it inherits.
+  const isSetElsewhere = ({ sources }: Request, path: string | undefined): boolean => {
+    const nearest = sources.find((source) => isWrittenIn(source, path));
+    return nearest !== undefined && nearest.ref.call !== site.ref.call;
+  };
+  if (retried.every((request) => isSetElsewhere(request, delay.computed))) return { delay: UNUSED, jitter: UNUSED };
+  return retried.every((request) => isSetElsewhere(request, jitter.path)) ? { jitter: UNUSED } : undefined;
 }
 
 function effectsOfRequest(program: Program, site: OptionSite, request: Request): Effects {
@@ -88,7 +101,6 @@ function retriesWrite(program: Program, site: OptionSite, { ref, callee, sources
   let otherwise: Answer = 'no';
   for (const { options } of sources) {
     const listed = listedMethods(program, facts, options);
-    // Options that are passed on, as in `client.post(path, options)`, leave the client's list in force for most callers.
     if (listed === 'unresolved') otherwise = 'unknown';
     else if (listed?.includes(method) === true) return 'yes';
     const replacesList = Array.isArray(listed) && methods.accumulates !== true;

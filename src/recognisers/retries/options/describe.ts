@@ -14,6 +14,7 @@ import { retryChanges } from './changes.ts';
 import type { RetryConfig, RetrySchedule } from './config.ts';
 import { delayAsLimit } from './delay-as-limit.ts';
 import { delayFunctionOf } from './delay-functions.ts';
+import { isDerivedClient, unusedClientDelay } from './derived-clients.ts';
 import { configuredDelay } from './effective-delay.ts';
 import { isWriteSentOnce } from './http-methods.ts';
 import { bypassesErrorRules } from './library-rules.ts';
@@ -54,18 +55,22 @@ export function describeOptionSite(program: Program, unit: FileUnit, span: Span,
     ...unusedQueueBackoff(program, site, fromOptions),
     ...retryWhenSchedule(program, site),
   };
+  const effects = effectsRetriedBy(program, site);
+  // `ofetch.create({ retry: 1 })` keeps the default count, but extends it to writes.
+  const addsWrites = isDerivedClient(site) && effects.runs.some(({ effect }) => effect === 'write');
   return {
     ...retry,
     ...unusedWrapperDelay(program, site),
+    ...unusedClientDelay(program, site),
     ...(retry.attempts.kind === 'endless' && { attempts: limitFromStreamEnd(ref) ?? retry.attempts }),
     ...loopbackFacts(
       program,
       retriedCallbacks(program, site).map((fn) => reachOfFunction(program, fn)),
     ),
-    ...effectsRetriedBy(program, site),
+    ...effects,
     ...(isWriteSentOnce(program, site) && { attempts: { kind: 'finite', by: 'count', count: 1 } }),
     // `asUnasked` says that the library would retry at least as often without the options.
-    ...(staysWithinDefaultAttempts(site, fromOptions) && { asUnasked: true }),
+    ...(staysWithinDefaultAttempts(site, fromOptions) && !addsWrites && { asUnasked: true }),
     // `overrules` names the call whose built-in error filter is replaced.
     ...(bypassesErrorRules(program, site) && {
       overrules: { location: locate(ref.unit, ref.call.span), callee: calleeText(ref.unit, ref.call) },

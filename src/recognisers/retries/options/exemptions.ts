@@ -4,7 +4,6 @@ import { argument, optionAt, truthAssumingDefaults, type Program } from '../../.
 import { isLocalOperation } from '../attempts/local-operations.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { equalsConstant } from './config.ts';
-import { clientSkipsAllRequests } from './derived-clients.ts';
 import { pluginSkipsAllRequests } from './http-methods.ts';
 import { retriesSynchronousSteps } from './local-pipelines.ts';
 import { pollsManually } from './manual-retries.ts';
@@ -18,7 +17,6 @@ const EXEMPTIONS: readonly ((program: Program, site: OptionSite) => boolean)[] =
   isDisabledByOption,
   isDisabledByCallback,
   pluginSkipsAllRequests,
-  clientSkipsAllRequests,
   usesPollInterval,
 ];
 
