@@ -34,6 +34,9 @@ export const DATABASE_WORDS = heuristic(
   [' billing charge '],
 );
 export const CLIENT_FACTORY = heuristic(/^(connect|(create|new|make)\w*(Client|Connection))$/, ['newClient'], ['createHash']);
+/** It makes a client only if it is given an address. */
+export const API_FACTORY = heuristic(/^(create|new|make)\w*(Api|API|Sdk|SDK)$/, ['makeSdk', 'createVaultApi'], ['createApiKey']);
+export const ADDRESS_WORDS = heuristic(/ (url|uri|host|endpoint) $|^ https? /, [' base url ', ' https vault example '], [' endpoints ']);
 export const CLIENT_TYPE = heuristic(
   /(Client|Api|API|Sdk|SDK|Connection|Bot|(Rpc|Http)Provider)$/,
   ['LedgerClient', 'Bot'],
@@ -50,11 +53,18 @@ export const COMMON_EVENT_TIME = heuristic(
   ['logicalTime', 'startTime'],
 );
 export const CREATING_CALL = heuristic(
-  /^(?:post|payout)$|^(?:create|place|submit|send|process|make|post)(?:Order|Payment|Invoice|Booking|Transfer|Shipment|Email|Sms)$/,
-  ['post', 'placeOrder'],
-  ['createClient'],
+  /^(?:post|payout)$|^(?:create|place|submit|send|process|make|post)(?:[A-Z][a-z]+){0,2}(?:Order|Payment|Invoice|Booking|Transfer|Shipment|Email|Sms)(?:V?\d)?$/,
+  ['post', 'placeOrder', 'placeLimitOrderV2'],
+  ['createClient', 'makeTransferEstimate'],
+);
+/** `transferOwnership` and `creditScore` move no money, so those verbs do not count with an object. */
+export const PAYING_CALL = heuristic(
+  /^(?:pay|refund)(?:[A-Z]|$)|^(?:send|submit|make|process|issue|execute)(?:[A-Z][a-z]+){0,2}(?:Payment|Payout|Refund|Transfer|Withdrawal)(?:V?\d)?$/,
+  ['payInvoice', 'sendPayment', 'submitSepaTransfer'],
+  ['payload', 'getPayment', 'sendPaymentEmail', 'transferOwnership'],
 );
 export const DEDUPLICATION_WORDS = heuristic(/idempoten|dedup| key | request id /, [' idempotency key '], [' order ']);
+export const IDEMPOTENCY_WORDS = heuristic(/idempoten|dedup/, [' idempotency key '], [' public key ']);
 export const JITTER_WORDS = heuristic(/ (?:jitter|random)/, [' full jitter ', ' randomize '], [' delay ms ']);
 export const PAUSE_WORDS = heuristic(/ (sleep|delay|wait|pause|backoff|timeout) /, [' sleep ms '], [' request ']);
 /** Its client caches the results of functions that it is given, and sends nothing itself. */

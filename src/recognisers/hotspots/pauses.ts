@@ -1,14 +1,16 @@
 /** A pause on a failure path is the mark of a retry, whatever its control flow. */
 import { fileSystemModules } from '../../catalog/index.ts';
-import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS } from '../../link/heuristics/index.ts';
+import { FAILURE_WORDS, JITTER_WORDS, PAUSE_WORDS, SUCCESS_FLAG } from '../../link/heuristics/index.ts';
 import {
   argumentId,
+  atomsOf,
   callsInBlock,
   callsWithin,
   contains,
   enclosing,
   exitsOf,
   functionName,
+  guardOfArm,
   isAwaited,
   isCatchClause,
   isInCatch,
@@ -27,7 +29,7 @@ import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './s
 
 /** Each is placed at the loop around it, if there is one. */
 export function failurePauses(program: Program, unit: FileUnit): readonly HotspotSite[] {
-  const sites = unit.facts.calls.flatMap((call) => {
+  const pausesAfterFailure = unit.facts.calls.flatMap((call) => {
     const isTimer = unit.callName(call) === 'setTimeout' && schedulesWork(program, unit, call);
     if (!isTimer && !isAwaited(call)) return [];
     const pauses = call.construct ? pausesLocally : isSleep;
@@ -35,13 +37,19 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     const loop = enclosing(unit, call)
       .map(({ region }) => region)
       .findLast((region) => region.kind === 'loop');
-    if (!followsFailure(unit, call) && !(loop && endsOnSuccess(loop))) return [];
+    const isPlainFailure = followsFailure(unit, call) || (loop !== undefined && endsOnSuccess(loop));
+    if (!isPlainFailure && !(isTimer && followsFalseFlag(unit, call))) return [];
     const subject = call.construct ? 'A timer' : calleeText(unit, call);
     const site = siteAt(unit, 'failure-pause', subject, loop?.headSpan ?? call.span, declarationSpan(unit, call));
     const negligible =
       (!isTimer && loop === undefined && onlyDelaysError(program, unit, call)) || repeatsOnlyFileCalls(program, unit, call, loop);
-    return [{ ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }];
+    return [{ site: { ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }, isPlainFailure }];
   });
+  // The first pause decides the fingerprint, so a false flag counts only in a function that has no other.
+  const withPlainFailure = new Set(pausesAfterFailure.flatMap(({ site, isPlainFailure }) => (isPlainFailure ? site.extent.start.offset : [])));
+  const sites = pausesAfterFailure
+    .filter(({ site, isPlainFailure }) => isPlainFailure || !withPlainFailure.has(site.extent.start.offset))
+    .map(({ site }) => site);
   // One hotspot stands for all the pauses of a function.
   return sites.map((site) => {
     const siblings = sites.filter(({ extent }) => extent.start.offset === site.extent.start.offset);
@@ -123,6 +131,14 @@ function followsFailure(unit: FileUnit, call: CallEvent): boolean {
     ...argumentNames({ unit, call }),
     ...(host ? [unit.callName(host), ...argumentNames({ unit, call: host })] : []),
   ]);
+}
+
+/** Under `if (!success)`, or in the `else` of `if (result.ok)`. */
+function followsFalseFlag(unit: FileUnit, call: CallEvent): boolean {
+  return enclosing(unit, call)
+    .flatMap((enclosure) => guardOfArm(enclosure) ?? [])
+    .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
+    .some(({ value, truth }) => !truth && SUCCESS_FLAG.test(unit.identifier(value) ?? ''));
 }
 
 function endsOnSuccess({ over, body }: LoopRegion): boolean {

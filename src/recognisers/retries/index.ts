@@ -21,7 +21,7 @@ export { hasUnknownRetries, implicitRetry, retryOfCall } from './library-default
 export { proxiedActivities } from './effects/activity-proxies.ts';
 export { jobHandlers } from './effects/job-handlers.ts';
 export { defaultRedeliveries } from './options/default-redeliveries.ts';
-export { effectsInHandler, effectsOfAttempt, libraryIdsOf } from './effects/effects.ts';
+export { effectsInHandler, effectsOfAttempt, effectsOfFunction, libraryIdsOf } from './effects/effects.ts';
 export { unresolvedHelperRetries } from './helpers/unresolved-helpers.ts';
 export { secondTriesIn } from './second-tries.ts';
 export { retriesOf, wrapperRetriesIn } from './sites.ts';
