@@ -1,5 +1,5 @@
 /** Places where a question is not worth a reviewer's time. The rule's verdict there does not change. */
-import type { LockAcquisition } from '../../../src/link/program-facts.ts';
+import type { LockAcquisition, RepeatedEffect, RetryConstruct } from '../../../src/link/program-facts.ts';
 import type { Hotspot } from '../core/finding.ts';
 
 /** `cache.wrap`, `cachedQuery` and `getOrSet`, but not `cache.withLock` or `cache.set`. */
@@ -12,6 +12,11 @@ export function guardsCacheFill({ what, section }: LockAcquisition): boolean {
     !/lock/i.test(what) &&
     section.effects.every(({ late, effect }) => late === 'harmless' || effect === 'unknown')
   );
+}
+
+/** Only a refusal is retried, and it cannot follow a write that lasts. */
+export function repeatsNoWrite({ onlyRefusals }: RetryConstruct, writes: readonly RepeatedEffect[]): boolean {
+  return onlyRefusals === true && writes.every(({ failsWithAttempt }) => failsWithAttempt === true);
 }
 
 /** `scripts/test-webhook.js`, `debug_inbound.ts` and `prisma/seed.ts`, but not `test-run.service.ts`. */

@@ -36,13 +36,17 @@ export function repeatedWriteOf(
   return { kind, call: shortName(reached.effect), location: locate(unit, call.span), ...(isLastNotice && { isLastNotice }) };
 }
 
+/** An unresolved table is known by its `path:offset`, which tells a reader nothing. */
+export function namedTableOf({ resource: { table } }: ReachedEffect['effect']): string | undefined {
+  return table?.includes(':') === false ? table : undefined;
+}
+
 /** A write in words that lead a reader to it: its call, and its table or else the function that makes it. */
 export function describeWrite(reached: ReachedEffect): string {
-  const { table } = reached.effect.resource;
+  const table = namedTableOf(reached.effect);
   const name = shortName(reached.effect);
   const call = name.includes(' ') ? name : `\`${name}\``;
-  // An unresolved table is known by its `path:offset`, which tells a reader nothing.
-  if (table?.includes(':') === false && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
+  if (table !== undefined && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
   const [host] = functionNames(reached);
   return host === undefined ? call : `${call} in \`${withFileIfMethod(host, reached.effect.ref.unit.path)}\``;
 }

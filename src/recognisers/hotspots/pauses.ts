@@ -46,7 +46,9 @@ export function failurePauses(program: Program, unit: FileUnit): readonly Hotspo
     return [{ site: { ...site, negligible, policy: pausePolicy(program, { unit, call }, isTimer) }, isPlainFailure }];
   });
   // The first pause decides the fingerprint, so a false flag counts only in a function that has no other.
-  const withPlainFailure = new Set(pausesAfterFailure.flatMap(({ site, isPlainFailure }) => (isPlainFailure ? site.extent.start.offset : [])));
+  const withPlainFailure = new Set(
+    pausesAfterFailure.flatMap(({ site, isPlainFailure }) => (isPlainFailure ? site.extent.start.offset : [])),
+  );
   const sites = pausesAfterFailure
     .filter(({ site, isPlainFailure }) => isPlainFailure || !withPlainFailure.has(site.extent.start.offset))
     .map(({ site }) => site);

@@ -1,4 +1,5 @@
 /** Which functions process the jobs of a queue? They are matched by the queue object or by the queue's name. */
+import { groupBy } from '../../../base/group-by.ts';
 import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { callersOf, factsOf, functionOf, operationsPerClient, unitsInScope } from '../../../link/callgraph/index.ts';
 import { contains, enclosing, equalitiesOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
@@ -22,6 +23,8 @@ interface JobHandler {
   readonly queue: CallEvent | string;
   /** Set if the handler takes only the jobs with this name. */
   readonly job: string | undefined;
+  /** The call that registers it on a queue object. */
+  readonly registration?: CallRef;
   readonly fn: FunctionValue;
   readonly indirect?: IndirectRegistration;
 }
@@ -58,7 +61,18 @@ export function registeredHandlers(program: Program, site: QueueCall): readonly 
   return allHandlers(program, ref.unit)
     .filter(({ library }) => library === queueLibrary(callee.library))
     .filter(({ queue }) => (typeof queue === 'string' ? names.includes(queue) : queue === creation?.call))
+    .filter(({ registration }) => registration === undefined || !isOtherQueue(program, site, registration))
     .filter((handler) => job === undefined || handler.job === undefined || handler.job === job);
+}
+
+/** For each call that makes several queues of a library, the handlers of all of them. */
+export function handlersByFactory(program: Program, from: FileUnit, library: string): readonly (readonly FunctionValue[])[] {
+  const isFromFactory = ({ registration }: JobHandler): boolean => {
+    const creation = registration && libraryCalleeOf(program, registration)?.on?.creation;
+    return creation?.frame !== undefined && nameArgument(program, { ...creation, frame: undefined }) === undefined;
+  };
+  const handlers = allHandlers(program, from).filter((handler) => handler.library === library && isFromFactory(handler));
+  return [...groupBy(handlers, ({ queue }) => queue).values()].map((same) => same.map(({ fn }) => fn));
 }
 
 /** The queues that a call creates or configures: its own, those under `forRoot`, or one for each caller of a factory. */
@@ -135,7 +149,13 @@ function handlersRegisteredBy(program: Program, ref: CallRef, callee: Callee): r
   const creation = callee.on?.creation?.call;
   const queue = creation ?? name;
   if (queue === undefined) return [];
-  const toHandler = (fn: FunctionValue): JobHandler => ({ library, queue, job: creation === undefined ? undefined : job, fn });
+  const toHandler = (fn: FunctionValue): JobHandler => ({
+    library,
+    queue,
+    job: undefined,
+    ...(creation && { job, registration: ref }),
+    fn,
+  });
   if (callbackPosition === 'decorated') return processMethodsOf(program, ref).map(toHandler);
   return typeof callbackPosition === 'number' ? functionsPassedAt(program, ref, callbackPosition).map(withReceiver).map(toHandler) : [];
 }

@@ -21,6 +21,7 @@ import { downgradeStoreWrites } from '../options/retried-code.ts';
 import { lifetimeOf } from '../policy/background.ts';
 import { helperErrorFilter, listsOnlyRefusals, type HelperErrorFilter } from './error-filters.ts';
 import type { PolicyFacts } from './helper-policy.ts';
+import { refusalFacts } from './refusals.ts';
 import { callbacksPassedToHelper, calledHelpers, waitsForLock, type Helper } from './helper.ts';
 
 export function helperCallRetries(program: Program, unit: FileUnit): readonly RetryConstruct[] {
@@ -46,6 +47,8 @@ function describeHelperCall(program: Program, ref: CallRef, fn: FunctionValue, h
     .reduce(mergeTwoEffects, { runs: [], runsKnown: callbacks.length > 0 });
   // A transaction helper rolls back the database writes of a failed attempt.
   const effects = TRANSACTION_HELPER.test(name) ? downgradeStoreWrites(allEffects) : allEffects;
+  // If only one library's errors are retried, only its calls are counted as repeated.
+  const runs = effects.runs.filter(({ library }) => filter.libraryId === undefined || library.id === filter.libraryId);
   // The policy is evaluated twice: without any caller's arguments, and with those of this call.
   const inHelper = helper.policyFor();
   const atCall = withoutHelperFaults(inHelper, helper.policyFor(frame), name);
@@ -67,8 +70,8 @@ function describeHelperCall(program: Program, ref: CallRef, fn: FunctionValue, h
       callbacks.map((callback) => reachOfFunction(program, callback)),
     ),
     ...safeFailureFlag(effects, () => helperRetriesOnlySafeFailures(program, fn, helper, frame)),
-    // If only one library's errors are retried, only its calls are counted as repeated.
-    ...(filter.libraryId !== undefined && { runs: effects.runs.filter(({ library }) => library.id === filter.libraryId) }),
+    runs,
+    ...refusalFacts(program, { fn, helper, frame }, { ...effects, runs }),
     related: [{ location: locate(fn.unit, factsOf(fn)?.nameSpan ?? [0, 0]), message: 'the retry helper' }],
   };
 }
