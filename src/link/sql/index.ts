@@ -69,6 +69,7 @@ export {
   alwaysRaises,
   columnsComparedWith,
   columnsSetToNow,
+  comparesPlainly,
   growingColumns,
   isOrderDescending,
   orderColumn,

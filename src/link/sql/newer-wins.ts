@@ -53,6 +53,15 @@ export function storesEveryChange(statement: string): boolean {
   return differing.length > 0 && assignments(text).every((part) => tested.includes(part.column));
 }
 
+/** Whether the column is in one comparison, without arithmetic. `at < $1 - 60` tests an age, and two bounds make a window. */
+export function comparesPlainly(statement: string, column: string): boolean {
+  const tests = normalise(statement)
+    .split(/\b(?:where|and|or|when|then|returning)\b/i)
+    .filter((part) => /[<>]/.test(part) && part.split(/\W+/).includes(column));
+  const isOneTest = tests.length === 1 || !/\bwhere\b/i.test(statement);
+  return isOneTest && !tests.some((part) => /[-+*/]|\binterval\b/i.test(part));
+}
+
 function boundedByNewValue(text: string): readonly GrowingColumn[] {
   const { condition, start } = ownCondition(text);
   // Without a key in the condition it sweeps all older rows.

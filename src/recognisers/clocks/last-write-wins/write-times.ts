@@ -8,6 +8,7 @@ import { clockReadingAt, derivationOf, isUnshiftedWallClock, originOf, type Cloc
 import { valuesWrittenTo } from '../code/fields.ts';
 import { hasWords, stringAt, valueKind } from '../code/values.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
+import { nameOfOwnStamp } from './own-stamps.ts';
 
 export interface ComparedTime {
   /** The value without its conversions and defaults: `row.at` for `new Date(row.at ?? 0)`. */
@@ -37,7 +38,9 @@ export function comparedTimeAt(program: Program, unit: FileUnit, id: ValueId | u
   const name = unit.identifier(base) ?? nameInCacheKey(unit, base) ?? steps.flatMap((step) => variableNamesOf(unit, step))[0] ?? '';
   const record = value?.kind === 'member' && typeof value.property === 'string' ? value.object : undefined;
   const reading = origin?.is === 'clock' && !origin.saved && record === undefined ? origin : undefined;
-  return { base, name, record, reading, isWriteTime: reading !== undefined || holdsWriteTime(program, unit, name) };
+  const isKnown = reading !== undefined || holdsWriteTime(program, unit, name);
+  const stamp = isKnown ? undefined : nameOfOwnStamp(program, unit, base);
+  return { base, name: stamp ?? name, record, reading, isWriteTime: isKnown || stamp !== undefined };
 }
 
 /** Returns `ts` for `await redis.hget(key, 'ts')` and for `await redis.get('price:ts')`. */

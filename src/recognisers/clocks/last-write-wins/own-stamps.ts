@@ -1,0 +1,73 @@
+/** Tells a write time by its value: the function that compares a column or a key also sets it to the current time. */
+import { CLAIMING, DEADLINE, LEASE_TIME_COLUMN, LOCKING, STORE_WRITE } from '../../../link/heuristics/index.ts';
+import { argumentIds, contains, literalProperties, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { defineQuery } from '../../../link/query/index.ts';
+import { assignments, insertedValues } from '../../../link/sql/index.ts';
+import { awaitedCall, type Program } from '../../../link/values/index.ts';
+import { derivationOf, isUnshiftedWallClock, originOf } from '../../../models/clock/index.ts';
+import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
+import { owningFunctionAt, someFile } from '../code/scopes.ts';
+import { hasWords, isSameExpression, stringAt } from '../code/values.ts';
+import { sqlFieldsIn } from '../storage/sql-parameters.ts';
+import { toleratesSkew } from '../storage/timestamp-fields.ts';
+
+/** The name of the column or key that this value was read from, if the same function stamps it. */
+export function nameOfOwnStamp(program: Program, unit: FileUnit, id: ValueId): string | undefined {
+  const value = unit.value(id);
+  const read = awaitedCall(unit, id);
+  const column = value?.kind === 'member' && typeof value.property === 'string' ? value.property : undefined;
+  const scope = value === undefined || (read ?? column) === undefined ? undefined : owningFunctionAt(unit, value.span);
+  if (scope === undefined) return undefined;
+  if (read !== undefined) {
+    const words = stringAt(unit, argumentIds(read).at(-1))?.match(/[a-z]\w*/gi) ?? [];
+    const name = words.at(-1);
+    const isStamped = name !== undefined && unit.callsIn(scope.id).some((call) => stampsKey(program, unit, read, call));
+    return isStamped && !words.some(namesPeriod) && mayBeWriteTime(program, name) ? name : undefined;
+  }
+  const isStamped = sqlFieldsIn(program, unit).some(
+    ({ key, span, value: written }) => key === column && contains(scope.span, span) && isCurrentTime(program, unit, written),
+  );
+  return column !== undefined && isStamped && mayBeWriteTime(program, column) ? column : undefined;
+}
+
+/** After `get(key)` or `hget(key, 'at')`, matches `set(key, now)`, `hset(key, 'at', now)` and `hset(key, { at: now })`. */
+function stampsKey(program: Program, unit: FileUnit, read: CallEvent, write: CallEvent): boolean {
+  const [key, field] = argumentIds(read);
+  const [target, ...rest] = argumentIds(write);
+  if (key === undefined || !STORE_WRITE.test(unit.callName(write)) || !isSameExpression(unit, key, target)) return false;
+  if (field === undefined) return isCurrentTime(program, unit, rest[0]);
+  const inPairs = rest.find((_, at) => isSameExpression(unit, field, rest[at - 1]));
+  const inObject = literalProperties(unit, rest[0]).find((property) => property.key === stringAt(unit, field))?.value;
+  return isCurrentTime(program, unit, inPairs ?? inObject);
+}
+
+/** The wall clock in milliseconds or seconds. A coarser value, such as the day or the minute, numbers a period. */
+export function isCurrentTime(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
+  if (id === undefined || !isUnshiftedWallClock(originOf(program, unit, id))) return false;
+  return !derivationOf(unit, [id]).some((step) => {
+    const value = unit.value(step);
+    const divisor = value?.kind === 'binary' && value.operator === '/' ? unit.value(value.right) : undefined;
+    return divisor !== undefined && (divisor.kind !== 'constant' || divisor.value !== 1000);
+  });
+}
+
+/** False for an expiry, a lease or a due time: by its name, or because the program also stores a time other than the present there. */
+export const mayBeWriteTime = defineQuery(
+  (program: Program, column: string): boolean =>
+    !namesPeriod(column) && !someFile(program, (unit) => storesOtherTime(program, unit, column)),
+  { initial: false },
+);
+
+function namesPeriod(name: string): boolean {
+  return toleratesSkew(name) || LEASE_TIME_COLUMN.test(name) || [DEADLINE, LOCKING, CLAIMING].some((words) => hasWords(words, name));
+}
+
+function storesOtherTime(program: Program, unit: FileUnit, column: string): boolean {
+  if (valuesWrittenTo(unit, column).some((id) => originOf(program, unit, id)?.shifted === true)) return true;
+  const statements = unit.index.texts.filter((text) => text.includes(column));
+  if (statements.length === 0) return false;
+  const written = statements.flatMap((text) => [...assignments(text), ...insertedValues(text)]);
+  const computesIt = written.some((part) => part.column === column && /\binterval\b|\+/i.test(part.value));
+  const bound = sqlFieldsIn(program, unit).filter(({ key }) => isSameFieldName(key, column));
+  return computesIt || bound.some(({ value }) => !isUnshiftedWallClock(originOf(program, unit, value)));
+}
