@@ -1,5 +1,7 @@
 import validRange from 'semver/ranges/valid.js';
 import { remembering } from '../../base/memoise-by-key.ts';
+import { readAliasConfigs } from './alias-configs.ts';
+import { resolveBuildAlias, type AliasSources } from './build-aliases.ts';
 import type { BindNote, FileHost } from './host.ts';
 import { readImportMaps } from './import-maps.ts';
 import { readLayers } from './layers.ts';
@@ -15,6 +17,8 @@ import { findWorkspaces } from './workspaces.ts';
 export interface ModuleBinder {
   /** Resolves an import of `specifier` in the file `from`. */
   resolve(from: string, specifier: string): ModuleResolution;
+  /** Why an alias of webpack or Babel that may apply to this import was not followed. */
+  aliasNote(from: string, specifier: string): BindNote | undefined;
   /**
    * The version of a package that the file `from` uses, according to the nearest import map, lock file and manifest. `packageName` is the
    * imported name (the resolution's `alias`, if it has one). Undefined if none of those files mentions the package.
@@ -46,6 +50,13 @@ export function createBinder(host: FileHost): NotingBinder {
   const project = { host, manifests, configs, workspaces, layers: readLayers(host) };
   const importMaps = readImportMaps(host, note);
   const versions = readVersions(host, manifests, importMaps, note);
+  const aliases: AliasSources = {
+    project,
+    aliasConfigs: readAliasConfigs(host, manifests),
+    isLocked: (directory, name) => versions(directory, name) !== undefined,
+  };
+  const resolveIn = (directory: string, specifier: string): ModuleResolution =>
+    resolveImport(project, importMaps, directory, specifier, resolveBuildAlias(aliases, directory, specifier).resolution);
   const resolvedIn = remembering(() => new Map<string, ModuleResolution>());
   const resolvedBeside = remembering((file) => resolvedIn(directoryOf(file)));
 
@@ -53,9 +64,10 @@ export function createBinder(host: FileHost): NotingBinder {
     resolve(from, specifier) {
       const known = resolvedBeside(from);
       let resolution = known.get(specifier);
-      if (resolution === undefined) known.set(specifier, (resolution = resolveImport(project, importMaps, directoryOf(from), specifier)));
+      if (resolution === undefined) known.set(specifier, (resolution = resolveIn(directoryOf(from), specifier)));
       return resolution;
     },
+    aliasNote: (from, specifier) => resolveBuildAlias(aliases, directoryOf(from), specifier).note,
     packageVersion: (from, packageName) => versions(directoryOf(from), packageName),
     dependenciesAt: (directory) => [...(manifests.at(directory)?.dependencies.keys() ?? [])],
     nodeVersion(from) {

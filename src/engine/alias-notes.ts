@@ -1,0 +1,15 @@
+import type { World } from './world.ts';
+
+/** One note for each alias of webpack or Babel that was not followed, if one of these files may import through it. */
+export function aliasNotes(paths: readonly string[], { sources, binder }: World): readonly string[] {
+  const byPlace = new Map<string, string>();
+  for (const path of paths) {
+    for (const { specifier } of sources.file(path)?.facts.imports ?? []) {
+      const note = binder.resolve(path, specifier).kind === 'file' ? undefined : binder.aliasNote(path, specifier);
+      if (note === undefined) continue;
+      const place = `${note.path}:${note.line ?? 1}`;
+      if (!byPlace.has(place)) byPlace.set(place, `${place}: ${note.message}`);
+    }
+  }
+  return [...byPlace.values()];
+}
