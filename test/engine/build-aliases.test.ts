@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import plugin from '../../src/eslint/index.ts';
 import { openWorkspace } from '../../src/index.ts';
-import { check, checkBoth } from '../cache/cached-check.ts';
+import { checkBoth, type Checked } from '../cache/cached-check.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -27,7 +27,7 @@ const webpack = (folder: string): string =>
   `module.exports = { target: 'node', resolve: { alias: { Upstream: __dirname + '/${folder}' } } };\n`;
 const babel = (folder: string): string => JSON.stringify({ plugins: [['module-resolver', { alias: { Upstream: `./${folder}` } }]] });
 
-function isReported({ output }: Awaited<ReturnType<typeof check>>): boolean {
+function isReported({ output }: Checked): boolean {
   const { findings } = JSON.parse(output.stdout) as { findings: readonly { location: { path: string } }[] };
   return findings.some(({ location }) => location.path === 'src/main.js');
 }

@@ -39,10 +39,12 @@ const LITERAL_START = /^\^([\w@~#:/-]*)/;
 
 export function readAliasTable(tool: Tool, path: string, home: string, text: string): AliasTable {
   // Babel's data files are JSON5, which is an expression of JavaScript.
-  const code = /\.[cm]?[jt]s$/.test(path) ? text : `module.exports = ${text}`;
+  const isData = !/\.[cm]?[jt]s$/.test(path);
+  const code = isData ? `module.exports = ${text}` : text;
   const file = { path, home, facts: extract({ text: code, language: path.endsWith('ts') ? 'ts' : 'js' }) };
   const [error] = file.facts.syntaxErrors;
-  if (error !== undefined) return { path, aliases: [], unreadLine: lineAt(file, error.span), browserFolders: [] };
+  const hasNoData = isData && !file.facts.values.some(({ kind }) => kind === 'object');
+  if (error !== undefined || hasNoData) return { path, aliases: [], unreadLine: lineAt(file, error?.span), browserFolders: [] };
   return tool === 'webpack' ? webpackTable(file) : babelTable(file);
 }
 
@@ -51,7 +53,7 @@ function webpackTable(file: ConfigFile): AliasTable {
   const { values, calls } = file.facts;
   const objects = values.filter(({ kind }) => kind === 'object');
   const settings = objects.flatMap((object) => propertyOf(object, 'resolve') ?? []);
-  const entries = [...new Set(settings)].flatMap((id) => entriesOfSetting(file, id));
+  const entries = [...new Set([...settings, ...looseSettings(values)])].flatMap((id) => entriesOfSetting(file, id));
   const callees = new Set(calls.map(({ callee }) => callee));
   // `config.resolve.alias.Lib = …`, as opposed to `path.resolve(…)`.
   const changed = values.find((value, id) => value.kind === 'member' && value.property === 'resolve' && !callees.has(id));
@@ -61,6 +63,19 @@ function webpackTable(file: ConfigFile): AliasTable {
     unreadLine: entries.find(({ name }) => name === undefined)?.line ?? (changed && lineAt(file, changed.span)),
     browserFolders: browserFoldersOf(file, objects),
   };
+}
+
+/** Objects with an `alias` that are no part of another literal, as in `config.resolve = { alias }`. */
+function looseSettings(values: readonly Value[]): readonly ValueId[] {
+  const parts = values.flatMap((value): readonly ValueId[] => {
+    if (value.kind === 'array') return value.elements.map((element) => element.value);
+    return value.kind === 'object' ? value.members.flatMap((member) => (member.kind === 'accessor' ? [] : [member.value])) : [];
+  });
+  const nested = new Set(parts);
+  return values.flatMap((value, id) => {
+    const alias = propertyOf(value, 'alias');
+    return alias !== undefined && values[alias]?.kind !== 'constant' && !nested.has(id) ? [id] : [];
+  });
 }
 
 function webpackAliases(file: ConfigFile, { name, value, line }: Entry): readonly Alias[] {
