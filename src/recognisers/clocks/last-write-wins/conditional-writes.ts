@@ -8,8 +8,9 @@ import { argumentId, argumentIds, callsNamed, CONTENTS, literalProperties, witho
 import type { CallEvent, FileUnit, Span, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { limits } from '../../../link/query/index.ts';
-import { growingColumns, placeholderIndexAt, USING_TIMESTAMP } from '../../../link/sql/index.ts';
+import { comparesPlainly, growingColumns, placeholderIndexAt, USING_TIMESTAMP } from '../../../link/sql/index.ts';
 import { stringsIn, type Program } from '../../../link/values/index.ts';
+import { clockReadingAt } from '../../../models/clock/index.ts';
 import { statementParameters } from '../code/calls.ts';
 import { isSameFieldName, literalFieldsIn } from '../code/fields.ts';
 import { receivingCall } from '../code/receiving-call.ts';
@@ -19,12 +20,15 @@ import { queryCallsOf, queryConditionsIn } from '../comparisons/in-queries.ts';
 import { payloadContains } from '../effects/payloads.ts';
 import { valuesWrittenWithData } from '../storage/column-writes.ts';
 import { decisionAt } from '../times/decision.ts';
+import { boundValues, decidingStamp, isCurrentTime, mayBeWriteTime } from './own-stamps.ts';
 import { writesWithTimestampOption } from './timestamp-options.ts';
 import { comparedTimeAt, holdsWriteTime } from './write-times.ts';
 
 interface ConditionalWrite {
   readonly span: Span;
   readonly column: string;
+  /** The current time, if the write sets the column to it. The column's name then does not matter. */
+  readonly stamp?: ValueId | undefined;
 }
 
 /** The conditional writes that do not overlap a hazard in `existing`, or each other. */
@@ -35,18 +39,24 @@ export function conditionalWritesIn(program: Program, unit: FileUnit, existing: 
     ...conditions.filter((condition) => guardsItemWrite(program, unit, condition)),
     ...conditions.filter((condition) => guardsDocumentWrite(program, unit, condition)),
   ];
-  const writes = [
+  const writes: readonly ConditionalWrite[] = [
     ...inSqlStrings(program, unit),
     ...inUpsertBuilders(unit),
     ...writesWithTimestampOption(program, unit).map(({ span }) => ({ span, column: 'timestamp' })),
-    ...guarding.map(({ span, column }) => ({ span, column })),
+    ...guarding.map((condition) => ({
+      span: condition.span,
+      column: condition.column,
+      stamp: guardsOwnStamp(program, unit, condition) ? condition.value : undefined,
+    })),
   ];
   const hazards = existing.filter(({ decides }) => decides !== 'none');
   const added: ClockDecision[] = [];
-  for (const { span, column } of writes) {
+  for (const { span, column, stamp } of writes) {
     const isReported = [...hazards, ...added].some(({ location: { start, end } }) => start.offset < span[1] && span[0] < end.offset);
-    if (isReported || !holdsWriteTime(program, unit, column)) continue;
-    added.push(decisionAt(unit, span, { decides: 'last-write-wins', subject: column }));
+    if (isReported) continue;
+    const isNamed = holdsWriteTime(program, unit, column);
+    const reading = isNamed || stamp === undefined ? undefined : clockReadingAt(program, unit, stamp);
+    if (isNamed || reading !== undefined) added.push(decisionAt(unit, span, { decides: 'last-write-wins', subject: column }, reading));
   }
   return added;
 }
@@ -59,15 +69,26 @@ function inSqlStrings(program: Program, unit: FileUnit): readonly ConditionalWri
     // A growing column is one that the statement overwrites only with a greater value.
     return growingColumns(sql).flatMap(({ column, parameters: positions }) => {
       const call = receivingCall(program, unit, id);
-      const write = { span: call?.span ?? value.span, column };
+      const parameters =
+        value.kind === 'template' && !sql.includes('$1') ? withoutSqlComments(value).parts : boundValues(program, unit, call);
+      const isStamped = decidingStamp(program, unit, sql, parameters) === column;
+      const stamp = isStamped ? parameters.find((parameter) => isCurrentTime(program, unit, parameter)) : undefined;
+      const write = { span: call?.span ?? value.span, column, stamp };
       if (positions === undefined) return [write];
       // In `SET ts = ? … WHERE ts < ?`, both placeholders must get the same value.
-      const parameters =
-        value.kind === 'template' && !sql.includes('$1') ? withoutSqlComments(value).parts : statementParameters(program, unit, call);
       const [written, compared] = positions.map((position) => parameters[position]);
       return written !== undefined && compared !== undefined && isSameExpression(unit, written, compared) ? [write] : [];
     });
   });
+}
+
+/** Matches DynamoDB's `'SET body = :body, at = :now'` under the condition `at < :now`, if `:now` is the current time. */
+function guardsOwnStamp(program: Program, unit: FileUnit, { column, container, text, value }: QueryCondition): boolean {
+  if (text === undefined || !isCurrentTime(program, unit, value) || !comparesPlainly(`WHERE ${text}`, column)) return false;
+  const request = literalFieldsIn(unit).find((field) => field.value === container)?.container;
+  const updates = literalProperties(unit, request).flatMap((option) => stringAt(unit, option.value) ?? []);
+  const setsIt = updates.some((update) => growingColumns(`${update} WHERE key = ? AND ${text}`).some((one) => one.column === column));
+  return setsIt && mayBeWriteTime(program, column);
 }
 
 /** Matches Cassandra's `USING TIMESTAMP ?`, bound to a clock reading or to a record's write time. */
@@ -118,7 +139,9 @@ function guardsDocumentWrite(program: Program, unit: FileUnit, condition: QueryC
 
 /** Matches `updateOne({ id, ts: { $lt: Date.now() } }, { $set: { body, ts: Date.now() } })`. Without an id it would be a sweep. */
 function writesNewReading(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
-  if (!isWriteTime(condition.column) || !literalProperties(unit, condition.container).some(({ key }) => isIdentifier(key))) return false;
+  if (!literalProperties(unit, condition.container).some(({ key }) => isIdentifier(key))) return false;
+  if (!isWriteTime(condition.column) && !(isCurrentTime(program, unit, condition.value) && mayBeWriteTime(program, condition.column)))
+    return false;
   return queryCallsOf(program, unit, condition)
     .flatMap(({ span }) => valuesWrittenWithData(program, unit, condition.column, span))
     .some((id) => comparedTimeAt(program, unit, id)?.reading !== undefined);

@@ -5,56 +5,26 @@ import { argumentId, argumentIds, arrayElements, callsNamed, operands } from '..
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { exceeds } from '../../../link/query/index.ts';
-import {
-  assignments,
-  comparesPlainly,
-  growingColumns,
-  placeholderIndexAt,
-  storesEveryChange,
-  updateIfOlder,
-  UPSERT_IF_NEWER,
-  USING_TIMESTAMP,
-} from '../../../link/sql/index.ts';
+import { placeholderIndexAt, storesEveryChange, updateIfOlder, UPSERT_IF_NEWER, USING_TIMESTAMP } from '../../../link/sql/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { clockReadingAt } from '../../../models/clock/index.ts';
-import type { FieldWrite } from '../code/fields.ts';
-import { fieldsOfStatement, statementText } from '../storage/sql-parameters.ts';
+import { statementText } from '../storage/sql-parameters.ts';
 import { decisionAt } from '../times/decision.ts';
-import { isCurrentTime, mayBeWriteTime } from './own-stamps.ts';
+import { boundValues, decidingStamp } from './own-stamps.ts';
 
 /** Matches `query('UPDATE docs SET … WHERE id = $1 AND updated_at < $2', [id, Date.now()])`. The SQL may be defined in another file. */
 export function lastWriteWinsInSql(program: Program, unit: FileUnit): readonly ClockDecision[] {
   const catalogued = operationsIn(program, unit, 'remote-call').map(({ call }) => call);
   return [...new Set([...catalogued, ...callsNamed(unit, ['query', 'execute'])])].flatMap((call) => {
     const sql = statementText(program, unit, call);
-    const subject = sql === undefined ? undefined : decidingColumn(sql);
-    if (sql === undefined) return [];
-    if (subject === undefined) return decidedByOwnStamp(program, unit, call, sql);
+    const subject =
+      sql === undefined ? undefined : (decidingColumn(sql) ?? decidingStamp(program, unit, sql, boundValues(program, unit, call)));
+    if (sql === undefined || subject === undefined) return [];
     const compared = comparedParameter(unit, call, sql);
     const parameters = compared === undefined ? allParameters(unit, call) : [compared];
     const readings = parameters.map((id) => clockReadingAt(program, unit, id)).filter((reading) => reading?.shifted === false);
     return readings.length === 0 ? [] : [decisionAt(unit, call.span, { decides: 'last-write-wins', subject }, ...readings)];
   });
-}
-
-/** The same for a column of any name, which the statement sets to the current time if that is later than the stored one. */
-function decidedByOwnStamp(program: Program, unit: FileUnit, call: CallEvent, sql: string): readonly ClockDecision[] {
-  if (exceeds(sql.length, 'clocks.statementLength') || !/[<>]/.test(sql)) return [];
-  const [stamp] = growingColumns(sql).flatMap(({ column, parameters }) => {
-    const fields = fieldsOfStatement(program, unit, call);
-    const written = fields.find(({ key }) => key === column)?.value;
-    const compared = parameters === undefined ? written : arrayElements(unit, argumentId(call, 1))?.[parameters[1]];
-    const comparesNow = isCurrentTime(program, unit, written) && isCurrentTime(program, unit, compared);
-    if (!comparesNow || !comparesPlainly(sql, column) || !overwritesData(sql, column, fields)) return [];
-    return mayBeWriteTime(program, column) ? [{ column, reading: clockReadingAt(program, unit, written) }] : [];
-  });
-  return stamp === undefined ? [] : [decisionAt(unit, call.span, { decides: 'last-write-wins', subject: stamp.column }, stamp.reading)];
-}
-
-/** Whether another column gets a parameter. Setting a flag or raising a counter loses nobody's data. */
-function overwritesData(sql: string, stamp: string, fields: readonly FieldWrite[]): boolean {
-  const isBound = (column: string): boolean => fields.some(({ key }) => key === column);
-  return assignments(sql).some(({ column, value }) => column !== stamp && isBound(column) && !value.includes('+'));
 }
 
 /** The time that picks the winner in `USING TIMESTAMP ?`, in `… WHERE excluded.ts > docs.ts`, or in `UPDATE … WHERE ts < ?`. */

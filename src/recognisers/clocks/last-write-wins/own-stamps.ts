@@ -1,15 +1,46 @@
 /** Tells a write time by its value: the function that compares a column or a key also sets it to the current time. */
 import { CLAIMING, DEADLINE, LEASE_TIME_COLUMN, LOCKING, STORE_WRITE } from '../../../link/heuristics/index.ts';
-import { argumentIds, contains, literalProperties, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import { defineQuery } from '../../../link/query/index.ts';
-import { assignments, insertedValues } from '../../../link/sql/index.ts';
+import {
+  argumentIds,
+  arrayElements,
+  contains,
+  literalProperties,
+  type CallEvent,
+  type FileUnit,
+  type ValueId,
+} from '../../../link/ir/index.ts';
+import { defineQuery, exceeds } from '../../../link/query/index.ts';
+import { assignments, boundColumns, comparesPlainly, growingColumns, insertedValues, placeholderIndexAt } from '../../../link/sql/index.ts';
 import { awaitedCall, type Program } from '../../../link/values/index.ts';
 import { derivationOf, isUnshiftedWallClock, originOf } from '../../../models/clock/index.ts';
+import { statementParameters } from '../code/calls.ts';
 import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { owningFunctionAt, someFile } from '../code/scopes.ts';
 import { hasWords, isSameExpression, stringAt } from '../code/values.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
+
+/** The column that the statement sets to the current time, with other data, if that time is later than the stored one. */
+export function decidingStamp(program: Program, unit: FileUnit, sql: string, parameters: readonly ValueId[]): string | undefined {
+  if (exceeds(sql.length, 'clocks.statementLength') || !/[<>]/.test(sql)) return undefined;
+  return growingColumns(sql).find(({ column, parameters: positions }) => {
+    const bound = boundColumns(sql);
+    const written = bound.find((one) => one.column === column);
+    const used = positions ?? (written === undefined ? [] : [placeholderIndexAt(sql, written.at)]);
+    const comparesNow = used.length > 0 && used.every((at) => isCurrentTime(program, unit, parameters[at]));
+    // Setting a flag or raising a counter loses nobody's data.
+    const overwritesData = assignments(sql).some(
+      (part) => part.column !== column && !part.value.includes('+') && bound.some((one) => one.column === part.column),
+    );
+    return comparesNow && overwritesData && comparesPlainly(sql, column) && mayBeWriteTime(program, column);
+  })?.column;
+}
+
+/** The parameters of a statement, also in `query({ text, values })`. */
+export function boundValues(program: Program, unit: FileUnit, call: CallEvent | undefined): readonly ValueId[] {
+  const options = call === undefined ? [] : literalProperties(unit, argumentIds(call)[0]);
+  return arrayElements(unit, options.find(({ key }) => key === 'values')?.value) ?? statementParameters(program, unit, call);
+}
 
 /** The name of the column or key that this value was read from, if the same function stamps it. */
 export function nameOfOwnStamp(program: Program, unit: FileUnit, id: ValueId): string | undefined {

@@ -20,8 +20,7 @@ export const sqlFieldsIn = defineQuery(
   { initial: [] },
 );
 
-/** The same for one call, of any client. */
-export function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): readonly FieldWrite[] {
+function fieldsOfStatement(program: Program, unit: FileUnit, call: CallEvent): readonly FieldWrite[] {
   const text = statementText(program, unit, call);
   const container = argumentId(call, call.tagged ? 0 : 1);
   if (container === undefined) return [];
