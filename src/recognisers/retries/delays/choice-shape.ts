@@ -1,6 +1,6 @@
 /** The shape of a delay that an operator selects: `test ? a : b`, `a ?? b`, `a || b`, `a && b`. */
 import { RESPONSE_STATUS_FIELD } from '../../../link/heuristics/index.ts';
-import { inProduction, possibleValuesOf, truthOf, type Ref } from '../../../link/values/index.ts';
+import { EVIDENCE, inProduction, possibleValuesOf, truthOf, type Ref } from '../../../link/values/index.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import type { Expression } from '../conditions/expressions.ts';
@@ -36,7 +36,7 @@ function fallbackShape(preferred: Shape, fallback: Shape): Shape {
 
 function ternaryShape(context: ShapeContext, test: Ref, whenTrue: Shape, whenFalse: Shape): Shape {
   const arms = [whenTrue, whenFalse];
-  const whenDeployed = inProduction(context.program, test.unit, test.id);
+  const whenDeployed = inProduction(context.program, test.unit, test.id, EVIDENCE.stageName);
   if (whenDeployed !== undefined) return whenDeployed ? whenTrue : whenFalse;
   if (dependsOnIteration(context, test)) {
     return steppedShape({ ...test, shapeOf: context.shapeOf }, [
