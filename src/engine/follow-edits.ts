@@ -2,10 +2,11 @@
 import type { Traits } from '../../rules/shared/core/finding.ts';
 import { append } from '../base/group-by.ts';
 import { oncePerObject, remembering } from '../base/memoise-by-key.ts';
-import { pair, significantTokens, type Round } from '../baseline/index.ts';
+import { pair, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { extract, spansAround } from '../extract/index.ts';
 import { callTarget, clientTarget, writeTarget, type ClientTarget } from './call-target.ts';
+import { destinationOf, hasLost } from './departures.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { languageOf } from './language.ts';
 import { callsOf, scopeAt, traitsIn, type FileAt, type Reported } from './traits.ts';
@@ -106,18 +107,6 @@ function departureCounter(currentFile: FileAt): (earlier: Site, current: Site) =
     accepted.set(key, count + 1);
     return true;
   };
-}
-
-/** Whether a file has neither the function nor, in any formatting, the code of a finding. */
-export function hasLost(file: SourceFile, scope: string, code: string): boolean {
-  const keepsScope = file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
-  return !keepsScope && !significantTokens(file.text).join().includes(significantTokens(code).join());
-}
-
-/** A URL stands for the call, since a fix may send the same request through another function. */
-export function destinationOf(file: SourceFile, call: CallEvent): string {
-  const { text, address } = callTarget(file, call);
-  return address.includes('/') ? address : text;
 }
 
 const scopesByDestination = oncePerObject((file: SourceFile): ReadonlyMap<string, readonly string[]> => {

@@ -3,10 +3,9 @@ import type { Finding } from '../../rules/shared/core/finding.ts';
 import { identityOf, moveKey, pair, stemOf, type Baseline, type BaselineEntry, type Identity, type Matches } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { moduleName } from './call-target.ts';
+import { destinationOf, hasLost } from './departures.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
-import { destinationOf, hasLost } from './follow-edits.ts';
-import { syntaxWarning } from './input-warnings.ts';
 import { callsOf, openingOf, scopeAt, type FileAt } from './traits.ts';
 
 /** Adds the moved findings to `matches`. Where two fit an entry equally, the first gets it. */
@@ -46,8 +45,8 @@ function imports({ facts }: SourceFile, path: string): boolean {
 }
 
 /** The entry's file has fewer such calls than entries. A copy takes none away, even if the original was fixed. */
-function hasLeft({ path, traits }: Identity, twins: readonly Identity[], finding: Finding, origin: SourceFile, file: SourceFile): boolean {
-  if (traits === undefined || syntaxWarning(path, origin.facts)) return false;
+function hasLeft({ traits }: Identity, twins: readonly Identity[], finding: Finding, origin: SourceFile, file: SourceFile): boolean {
+  if (traits === undefined || origin.facts.syntaxErrors.length > 0) return false;
   const call = callsOf(file, finding).at(-1);
   const { start, end } = finding.location;
   if (call === undefined) return hasLost(origin, traits.scope, file.text.slice(start.offset, end.offset));

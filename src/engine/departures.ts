@@ -1,0 +1,18 @@
+/** Signs that code has left a file. They need no parser, so that a run from the cache loads none. */
+import { significantTokens } from '../baseline/index.ts';
+import type { CallEvent } from '../extract/file-facts.ts';
+import { callTarget } from './call-target.ts';
+import type { SourceFile } from './facts-cache.ts';
+import { scopeAt } from './traits.ts';
+
+/** Whether a file has neither the function nor, in any formatting, the code of a finding. */
+export function hasLost(file: SourceFile, scope: string, code: string): boolean {
+  const keepsScope = file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
+  return !keepsScope && !significantTokens(file.text).join().includes(significantTokens(code).join());
+}
+
+/** A URL stands for the call, since a fix may send the same request through another function. */
+export function destinationOf(file: SourceFile, call: CallEvent): string {
+  const { text, address } = callTarget(file, call);
+  return address.includes('/') ? address : text;
+}
