@@ -12,7 +12,7 @@ export const ADDITIVE_UPDATES = /\badd\s+[#\w.]+\s+(:\w+)|([#\w.]+)\s*=\s*(?:\2|
 /** What a fragment has before `DO NOTHING`, `DO UPDATE` or MySQL's `UPDATE`, if it starts with a conflict clause. */
 export const CONFLICT_CLAUSE_HEAD = /^\s*on\s+(?:conflict\b.*?(?=\bdo\s)|duplicate\s+key\b)/is;
 /** `likes = marks.likes + 1`, `log = marks.log || excluded.log`. */
-export const ADDS_TO_COLUMN = /=[^,=]*(?:\+|-(?!>)|\|\|)|\+/;
+export const ADDS_TO_COLUMN = /=\s*[^\s,=-][^,=]*(?:-(?!>)|\|\|)|\+/;
 /** In text from `sqlParts`, a fragment where a conflict clause would stand: `VALUES ($1) ?0?`. It captures the number. */
 export const FRAGMENT_AFTER_VALUES = /\)\s*\?(\d+)\?\s*(?:returning\b|;|$)/i;
 
