@@ -1,7 +1,7 @@
 /** A retry that waits for an exception never repeats a call that reports its failure as `{ data: null, error }`, unless that is thrown. */
 import { Mentions } from '../../../link/dataflow/index.ts';
 import { alwaysLeaves, argumentIds, callsWithin, contains, enclosingTries, functionBody, isInCatch } from '../../../link/ir/index.ts';
-import { nodesIn, type Block, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { isAwaited, isAwaitedOrChained, nodesIn, type Block, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../../link/values/index.ts';
 import { followErrorResult, isLog } from '../../errors/index.ts';
 import type { Path } from '../conditions/path.ts';
@@ -15,7 +15,8 @@ export function needsException(failurePaths: readonly Path[]): boolean {
 /** The same for a project's retry helper, which must not turn the result of its callback into an exception either. */
 export function helperNeedsException(program: Program, { unit, function: id }: FunctionValue, failurePaths: readonly Path[]): boolean {
   const attempts = callsWithin(unit, id).filter((call) => unit.callee(call)?.kind === 'parameter' && !isInCatch(unit, call));
-  const usesResult = attempts.some((call) => call.used === 'chained' || mayFailOnResult(program, { unit, call }, true));
+  const isChained = (call: CallRef['call']): boolean => isAwaitedOrChained(call) && !isAwaited(call);
+  const usesResult = attempts.some((call) => isChained(call) || mayFailOnResult(program, { unit, call }, true));
   return needsException(failurePaths) && attempts.length > 0 && !usesResult;
 }
 
