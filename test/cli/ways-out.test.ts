@@ -11,7 +11,7 @@ import { scratch } from '../support/scratch.ts';
 
 const LAUNCHER = 'npx --no-install fallacies ';
 const reading = (name: string): string => `export async function load() {
-  try { return await fetch('https://stock.acme.dev/${name}'); } catch (error) { throw new Error('no stock', { cause: error }); }
+  try { return await (await fetch('https://stock.acme.dev/${name}')).json(); } catch (error) { throw new Error('no stock', { cause: error }); }
 }\n`;
 const textOf = (root: string, file: string): string => readFileSync(path.join(root, file), 'utf8');
 

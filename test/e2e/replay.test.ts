@@ -5,17 +5,20 @@ import { commitAll, fetching, git, write } from '../support/git-repository.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CHECKOUT = path.resolve(import.meta.dirname, '../..');
-const LOADER = "import axios from 'axios';\nimport { options } from './options.js';\nawait axios.get('https://a.example', options);\n";
+const LOADER = "import { PrismaClient } from '@prisma/client';\n\nawait new PrismaClient().plot.count();\n";
+const SCHEMA = 'datasource db {\n  provider = "postgresql"\n  url = env("DATABASE_URL")\n}\n';
 
 /** Three changes: a harmless one, one that adds a fault, and one that lets the rule decide untouched code. */
 function history() {
   const mirrors = scratch({
     'acme+shop/src/old.js': fetching('old'),
     'acme+shop/src/load.js': LOADER,
-    'acme+shop/src/options.js': 'export const options = JSON.parse(process.env.OPTIONS);',
+    'acme+shop/package.json': '{ "dependencies": { "@prisma/client": "^5.10.0" } }',
+    'acme+shop/prisma/schema.prisma': SCHEMA,
+    'acme+shop/.env.example': 'DATABASE_URL=""',
   });
   const root = commitAll(path.join(mirrors, 'acme+shop'));
-  const edits = { 'README.md': '# Shop', 'src/old.js': fetching('old', 'added'), 'src/options.js': 'export const options = {};' };
+  const edits = { 'README.md': '# Shop', 'src/old.js': fetching('old', 'added'), '.env.example': 'DATABASE_URL=postgresql://db/plots' };
   const changes = Object.entries(edits).map(([file, text]) => {
     write(root, file, text);
     const [commit, parent] = git(commitAll(root), 'rev-parse', 'HEAD', 'HEAD~').split('\n');
@@ -42,7 +45,7 @@ it('lists the red changes of each gate, and whether their lines changed', () => 
   expect(stdout).toBe(`acme/shop@${changes[1].commit.slice(0, 10)}
   src/old.js:3 require-timeout call (new-since and baseline; changed line; bug)
 acme/shop@${changes[2].commit.slice(0, 10)}
-  src/load.js:3 require-timeout call (baseline; untouched line)
+  src/load.js:3 require-timeout notInUrl (baseline; untouched line)
 changes: 3
 red under new-since: 1
   with no finding on a changed line: 0

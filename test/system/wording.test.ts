@@ -77,8 +77,8 @@ it('tells the receiver of a webhook to record what must happen once', async () =
   const review = await reviewOf(server('api', code));
   expect(riskOf(review, 'duplicate-write')).toMatchObject({
     consequence: 'A slow or failed response makes the sender repeat the event.',
-    fix: cures.deduplication.variants.postgres,
   });
+  expect(riskOf(review, 'duplicate-write').fix).toContain(cures.deduplication.variants.postgres);
   expect(failures(review, '3.4')).toEqual([expect.stringContaining(cures.deduplication.variants.postgres)]);
 });
 

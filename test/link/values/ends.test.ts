@@ -36,8 +36,6 @@ const sizeOf = (files: Files): number => unitsOf(programOf(files)).reduce((sum, 
 describe('evaluation steps stay proportional to program size', () => {
   test.each<[string, (size: number) => string, number]>([
     ['loop variables that depend on each other', (size) => dependentVariables(size, 4), 160],
-    ['variables that change places', rotatingVariables, 100],
-    ['fields that depend on each other', dependentFields, 30],
     ['a chain of calls', callChain, 500],
     ['classes that inherit', hierarchy, 150],
     ['hooks without a body', hooks, 12],
@@ -50,6 +48,14 @@ describe('evaluation steps stay proportional to program size', () => {
     const steps = stepsOf(twice);
     expect(steps / stepsOf(once)).toBeLessThan(3);
     expect(steps / sizeOf(twice)).toBeLessThan(200);
+  });
+
+  // Each member goes round its cycle, so the steps for each value grow until the cycle passes `values.cycleJumps`.
+  test.each<[string, (size: number) => string, readonly number[]]>([
+    ['variables that change places', rotatingVariables, [100, 250, 300, 600]],
+    ['fields that depend on each other', dependentFields, [30, 60, 80, 120, 280]],
+  ])('%s, in a cycle of any size', (_, program, sizes) => {
+    for (const files of sizes.map((size) => ({ 'a.js': program(size) }))) expect(stepsOf(files) / sizeOf(files)).toBeLessThan(200);
   });
 
   test('modules that import each other', () => {

@@ -40,7 +40,7 @@ it.each([
 ])('judges a retried mail behind an unread check, %s', async (_name, insert, expected) => {
   const code = `import knex from 'knex'; import retry from 'p-retry'; import { Resend } from 'resend'; import { findUser } from 'directory';
     const db = knex({ client: 'pg', connection: process.env.DATABASE_URL }), resend = new Resend('key');
-    async function createUser(kind, user) { ${insert} await resend.emails.send({ to: user.email }); }
+    async function createUser(kind, user) { ${insert} const { error } = await resend.emails.send({ to: user.email }); if (error) throw error; }
     app.post('/', ({ body: { kind, user } }) => retry(async () => {
       const existing = await findUser(user.email);
       if (!existing) await createUser(kind, user);

@@ -58,11 +58,11 @@ export const idempotency: readonly Safeguard[] = [
     reason: SAME_KEY,
     code: `import nodemailer from 'nodemailer';
       const smtp = nodemailer.createTransport(process.env.SMTP_URL);
-      ${retried('resend.emails.send({ to: given }, { idempotencyKey: key })')}`,
+      ${retried('resend.emails.send({ to: given }, { idempotencyKey: key }).then(({ error }) => { if (error) throw error; })')}`,
     twins: [
       twin(
         'ineffective value',
-        'resend.emails.send({ to: given }, { idempotencyKey: key })',
+        'resend.emails.send({ to: given }, { idempotencyKey: key }).then(({ error }) => { if (error) throw error; })',
         'smtp.sendMail({ to: given, messageId: key })',
       ),
     ],
