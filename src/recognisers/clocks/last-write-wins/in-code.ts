@@ -2,7 +2,7 @@
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { DEADLINE, isWriteTime, OTHER_COPY, RANGE_BOUND } from '../../../link/heuristics/index.ts';
 import { argumentIds, atomsOf, contains, guardsUpTo, isAmong, isAwaited, rootOf } from '../../../link/ir/index.ts';
-import type { CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
+import type { Atom, CallEvent, FileUnit, Node, ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { withoutOwnConversion } from '../../../models/clock/index.ts';
@@ -95,12 +95,20 @@ function testsDeadline(
   const test = unit.value(comparison.value);
   if (test?.kind !== 'binary') return false;
   const isAheadIf = test.operator.startsWith('>') === (stored === left);
-  const writes = controlled.filter((node) => node.kind === 'call').filter((call) => looksLikeMutation(unit, call));
+  const writes = stored.stamps ?? controlled.filter((node) => node.kind === 'call').filter((call) => looksLikeMutation(unit, call));
   const needsTimeAhead = (call: CallEvent): boolean =>
-    guardsUpTo(unit, call, call.function)
+    guardsUpTo(unit, call, comparison.function)
       .flatMap((guard) => atomsOf(unit.facts, guard.test, guard.wanted))
+      .flatMap((atom) => (stored.stamps === undefined ? atom : alternativesOf(unit, atom)))
       .some(({ value, truth }) => value === comparison.value && truth === isAheadIf);
   return writes.length > 0 && writes.every(needsTimeAhead);
+}
+
+/** A due time may be unset, as in `!row.ends || row.ends > now`. */
+function alternativesOf(unit: FileUnit, atom: Atom): readonly Atom[] {
+  const value = unit.value(atom.value);
+  if (value?.kind !== 'choice' || (value.operator !== '&&' && value.operator !== '||')) return [atom];
+  return value.options.flatMap((option) => atomsOf(unit.facts, option, atom.truth)).flatMap((part) => alternativesOf(unit, part));
 }
 
 /** Matches `copies.find((copy) => copy.ts === Math.max(...times))`. It is certain only in a conflict resolver. */

@@ -1,5 +1,5 @@
 /** Tells a write time by its value: the function that compares a column or a key also sets it to the current time. */
-import { CLAIMING, DEADLINE, LEASE_TIME_COLUMN, LOCKING, STORE_WRITE } from '../../../link/heuristics/index.ts';
+import { CLAIMING, DEADLINE, LEASE_TIME_COLUMN, LOCKING, STORE_WRITE, TIME_SHIFTER } from '../../../link/heuristics/index.ts';
 import {
   argumentIds,
   arrayElements,
@@ -12,11 +12,11 @@ import {
 import { defineQuery, exceeds } from '../../../link/query/index.ts';
 import { assignments, boundColumns, comparesPlainly, growingColumns, insertedValues, placeholderIndexAt } from '../../../link/sql/index.ts';
 import { awaitedCall, type Program } from '../../../link/values/index.ts';
-import { derivationOf, isUnshiftedWallClock, originOf } from '../../../models/clock/index.ts';
+import { clockReadingAt, derivationOf, isUnshiftedWallClock, originOf } from '../../../models/clock/index.ts';
 import { statementParameters } from '../code/calls.ts';
 import { isSameFieldName, valuesWrittenTo } from '../code/fields.ts';
 import { owningFunctionAt, someFile } from '../code/scopes.ts';
-import { hasWords, isSameExpression, stringAt } from '../code/values.ts';
+import { hasMemberAccess, hasWords, isSameExpression, stringAt } from '../code/values.ts';
 import { sqlFieldsIn } from '../storage/sql-parameters.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
 
@@ -42,8 +42,14 @@ export function boundValues(program: Program, unit: FileUnit, call: CallEvent | 
   return arrayElements(unit, options.find(({ key }) => key === 'values')?.value) ?? statementParameters(program, unit, call);
 }
 
-/** The name of the column or key that this value was read from, if the same function stamps it. */
-export function nameOfOwnStamp(program: Program, unit: FileUnit, id: ValueId): string | undefined {
+export interface OwnStamp {
+  readonly name: string;
+  /** The calls that set it to the current time. */
+  readonly writes: readonly CallEvent[];
+}
+
+/** The column or key that this value was read from, if the same function stamps it. */
+export function ownStampOf(program: Program, unit: FileUnit, id: ValueId): OwnStamp | undefined {
   const value = unit.value(id);
   const read = awaitedCall(unit, id);
   const column = value?.kind === 'member' && typeof value.property === 'string' ? value.property : undefined;
@@ -52,13 +58,14 @@ export function nameOfOwnStamp(program: Program, unit: FileUnit, id: ValueId): s
   if (read !== undefined) {
     const words = stringAt(unit, argumentIds(read).at(-1))?.match(/[a-z]\w*/gi) ?? [];
     const name = words.at(-1);
-    const isStamped = name !== undefined && unit.callsIn(scope.id).some((call) => stampsKey(program, unit, read, call));
-    return isStamped && !words.some(namesPeriod) && mayBeWriteTime(program, name) ? name : undefined;
+    if (name === undefined) return undefined;
+    const writes = unit.callsIn(scope.id).filter((call) => stampsKey(program, unit, read, call));
+    return writes.length > 0 && !words.some(namesPeriod) && mayBeWriteTime(program, name) ? { name, writes } : undefined;
   }
-  const isStamped = sqlFieldsIn(program, unit).some(
-    ({ key, span, value: written }) => key === column && contains(scope.span, span) && isCurrentTime(program, unit, written),
-  );
-  return column !== undefined && isStamped && mayBeWriteTime(program, column) ? column : undefined;
+  const writes = sqlFieldsIn(program, unit)
+    .filter(({ key, span, value: written }) => key === column && contains(scope.span, span) && isCurrentTime(program, unit, written))
+    .flatMap(({ span }) => unit.facts.calls.filter((call) => call.span === span));
+  return column !== undefined && writes.length > 0 && mayBeWriteTime(program, column) ? { name: column, writes } : undefined;
 }
 
 /** After `get(key)` or `hget(key, 'at')`, matches `set(key, now)`, `hset(key, 'at', now)` and `hset(key, { at: now })`. */
@@ -75,11 +82,16 @@ function stampsKey(program: Program, unit: FileUnit, read: CallEvent, write: Cal
 /** The wall clock in milliseconds or seconds. A coarser value, such as the day or the minute, numbers a period. */
 export function isCurrentTime(program: Program, unit: FileUnit, id: ValueId | undefined): boolean {
   if (id === undefined || !isUnshiftedWallClock(originOf(program, unit, id))) return false;
-  return !derivationOf(unit, [id]).some((step) => {
-    const value = unit.value(step);
-    const divisor = value?.kind === 'binary' && value.operator === '/' ? unit.value(value.right) : undefined;
-    return divisor !== undefined && (divisor.kind !== 'constant' || divisor.value !== 1000);
-  });
+  const wrapped = clockReadingAt(program, unit, id)?.wraps;
+  if (wrapped !== undefined && !isCurrentTime(program, wrapped.reading.unit, wrapped.returned)) return false;
+  // `today.setHours(0, 0, 0, 0)` changes the date in place.
+  return !derivationOf(unit, [id]).some((step) => hasMemberAccess(unit, step, TIME_SHIFTER) || dropsSeconds(unit, unit.callOf(step)));
+}
+
+/** Matches `format('YYYY-MM-DD')`. The token `x` stands for a Unix time. */
+function dropsSeconds(unit: FileUnit, call: CallEvent | undefined): boolean {
+  if (call === undefined || !/format/i.test(unit.callName(call))) return false;
+  return /^[^sx]+$/i.test(stringAt(unit, argumentIds(call).at(-1)) ?? '');
 }
 
 /** False for an expiry, a lease or a due time: by its name, or because the program also stores a time other than the present there. */

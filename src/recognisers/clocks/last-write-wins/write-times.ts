@@ -8,7 +8,7 @@ import { clockReadingAt, derivationOf, isUnshiftedWallClock, originOf, type Cloc
 import { valuesWrittenTo } from '../code/fields.ts';
 import { hasWords, stringAt, valueKind } from '../code/values.ts';
 import { toleratesSkew } from '../storage/timestamp-fields.ts';
-import { nameOfOwnStamp } from './own-stamps.ts';
+import { ownStampOf } from './own-stamps.ts';
 
 export interface ComparedTime {
   /** The value without its conversions and defaults: `row.at` for `new Date(row.at ?? 0)`. */
@@ -19,6 +19,8 @@ export interface ComparedTime {
   /** The reading, if the operand is the current time. */
   readonly reading: ClockReading | undefined;
   readonly isWriteTime: boolean;
+  /** The calls that set it to the current time, if only they show it to be a write time. */
+  readonly stamps: readonly CallEvent[] | undefined;
 }
 
 /** Describes an operand. Returns undefined for a constant, and for a cutoff such as `now - maxAge`. */
@@ -39,8 +41,8 @@ export function comparedTimeAt(program: Program, unit: FileUnit, id: ValueId | u
   const record = value?.kind === 'member' && typeof value.property === 'string' ? value.object : undefined;
   const reading = origin?.is === 'clock' && !origin.saved && record === undefined ? origin : undefined;
   const isKnown = reading !== undefined || holdsWriteTime(program, unit, name);
-  const stamp = isKnown ? undefined : nameOfOwnStamp(program, unit, base);
-  return { base, name: stamp ?? name, record, reading, isWriteTime: isKnown || stamp !== undefined };
+  const stamp = isKnown ? undefined : ownStampOf(program, unit, base);
+  return { base, name: stamp?.name ?? name, record, reading, isWriteTime: isKnown || stamp !== undefined, stamps: stamp?.writes };
 }
 
 /** Returns `ts` for `await redis.hget(key, 'ts')` and for `await redis.get('price:ts')`. */
