@@ -4,7 +4,8 @@ import type { World } from './world.ts';
 export function aliasNotes(paths: readonly string[], { sources, binder }: World): readonly string[] {
   const byPlace = new Map<string, string>();
   for (const path of paths) {
-    for (const { specifier } of sources.file(path)?.facts.imports ?? []) {
+    for (const { specifier, typeOnly, elidable } of sources.file(path)?.facts.imports ?? []) {
+      if (typeOnly || elidable === true) continue;
       const note = binder.resolve(path, specifier).kind === 'file' ? undefined : binder.aliasNote(path, specifier);
       if (note === undefined) continue;
       const place = `${note.path}:${note.line ?? 1}`;

@@ -124,6 +124,15 @@ describe('an alias of webpack', () => {
     expect(await notesOf(root)).toEqual([]);
   });
 
+  it.each([
+    ['import type { Stock }', 'let stock: Stock;', 0],
+    ['import { Stock }', 'let stock: Stock;', 0],
+    ['import { Stock }', 'new Stock();', 1],
+  ])('gets a note only for a value: %s, %s', async (clause, use, count) => {
+    const root = scratch({ 'package.json': '{}', 'src/main.ts': `${clause} from 'Upstream/stock'; ${use}`, 'webpack.config.js': UNREAD });
+    expect(await notesOf(root)).toHaveLength(count);
+  });
+
   it('follows no link out of the repository', async () => {
     const root = scratch({ ...FILES, 'webpack.config.js': webpack('linked') });
     symlinkSync(scratch({ 'stock.js': REMOTE }), path.join(root, 'linked'), 'junction');

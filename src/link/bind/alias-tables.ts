@@ -1,5 +1,6 @@
 /** Reads the import aliases in one configuration file of webpack or Babel. */
 import { extract, lineOf, type Span, type Value, type ValueId } from '../../extract/index.ts';
+import { nodesIn } from '../ir/index.ts';
 import { absolutePath, inRepository, itemsAt, propertyOf, textAt, type ConfigFile } from './config-values.ts';
 import { directoryOf } from './paths.ts';
 
@@ -21,6 +22,8 @@ export interface AliasTable {
   readonly unreadLine: number | undefined;
   /** The folders of the entries, if webpack builds them for a browser. The aliases apply only there. */
   readonly browserFolders: readonly string[];
+  /** The webpack file has no Node target, and no entries that show which code it builds. */
+  readonly mayBeForBrowser?: boolean;
 }
 
 type Tool = 'webpack' | 'babel';
@@ -32,6 +35,7 @@ interface Entry {
   readonly line: number;
 }
 
+const NODE_TARGET = /^(?:async-)?node/;
 const BABEL_PLUGIN = /^(?:babel-plugin-)?module-resolver$/;
 /** Such as `^@app/(.+)$`: literal text, and at most one group that takes the rest. No other expression is evaluated. */
 const SIMPLE_EXPRESSION = /^\^?((?:[\w@~#:/-]|\\\W)*)(\(\.[+*]\))?(\$)?$/;
@@ -57,11 +61,14 @@ function webpackTable(file: ConfigFile): AliasTable {
   const callees = new Set(calls.map(({ callee }) => callee));
   // `config.resolve.alias.Lib = …`, as opposed to `path.resolve(…)`.
   const changed = values.find((value, id) => value.kind === 'member' && value.property === 'resolve' && !callees.has(id));
+  const browserFolders = browserFoldersOf(file, objects);
+  const targets = objects.flatMap((build) => propertyOf(build, 'target') ?? []).flatMap((id) => textsAt(file, id) ?? []);
   return {
     path: file.path,
     aliases: entries.flatMap((entry) => webpackAliases(file, entry)),
     unreadLine: entries.find(({ name }) => name === undefined)?.line ?? (changed && lineAt(file, changed.span)),
-    browserFolders: browserFoldersOf(file, objects),
+    browserFolders,
+    mayBeForBrowser: browserFolders.length === 0 && !targets.some((target) => NODE_TARGET.test(target)),
   };
 }
 
@@ -102,9 +109,16 @@ function browserFoldersOf(file: ConfigFile, objects: readonly Value[]): readonly
   return folders.every((path) => path !== undefined) ? folders.map((path) => (/\.\w+$/.test(path) ? directoryOf(path) : path)) : [];
 }
 
-/** By the DOCS.md of babel-plugin-module-resolver. Aliases come before `root`. */
+/** By the DOCS.md of babel-plugin-module-resolver. Aliases come before `root`. Those of `env.test` lead to mocks. */
 function babelTable(file: ConfigFile): AliasTable {
-  const uses = file.facts.values.flatMap((value) => {
+  const { values } = file.facts;
+  const forTests = values.flatMap((value) => {
+    const env = propertyOf(value, 'env');
+    const test = env === undefined ? undefined : propertyOf(values[env], 'test');
+    return test === undefined ? [] : (values[test] ?? []);
+  });
+  const uses = values.flatMap((value) => {
+    if (forTests.some(({ span }) => span[0] <= value.span[0] && value.span[1] <= span[1])) return [];
     const [plugin, options] = value.kind === 'array' ? value.elements : [];
     return options !== undefined && BABEL_PLUGIN.test(textAt(file, plugin?.value) ?? '') ? [babelOptions(file, options.value)] : [];
   });
@@ -158,7 +172,15 @@ function withSubpaths(name: string, targets: readonly string[] | undefined, line
 function entriesOfSetting(file: ConfigFile, id: ValueId): readonly Entry[] {
   const alias = propertyOf(file.facts.values[id], 'alias');
   if (alias === undefined) return entriesOf(file, id).filter(({ name }) => name === undefined);
-  return itemsAt(file, alias).flatMap((table) => entriesOf(file, table));
+  return itemsAt(file, alias).flatMap((table) => [...entriesOf(file, table), ...assignedEntries(file, table)]);
+}
+
+/** `alias.Lib = …` may depend on a condition, so it is not read. */
+function assignedEntries(file: ConfigFile, table: ValueId): readonly Entry[] {
+  return file.facts.functions
+    .flatMap(({ body }) => nodesIn(body))
+    .filter((node) => node.kind === 'write' && node.target.kind === 'member' && node.target.object === table)
+    .map(({ span }) => ({ name: undefined, value: table, line: lineAt(file, span) }));
 }
 
 function entriesOf(file: ConfigFile, id: ValueId): readonly Entry[] {

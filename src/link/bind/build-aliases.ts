@@ -37,8 +37,10 @@ export function resolveBuildAlias(sources: AliasSources, directory: string, text
   if (kind === 'path' || kind === 'absolute' || isAsset(text) || builtinModule(text) !== undefined) return {};
   const groups = aliasConfigs(directory);
   if (groups.length === 0 || isPackage(sources, directory, text) || resolveMapped(project, directory, text)?.kind === 'file') return {};
+  const yields = ({ mayBeForBrowser }: AliasTable): boolean =>
+    mayBeForBrowser === true && resolveSpecifier(project, directory, text).kind === 'file';
   const matches = groups
-    .map((tables) => tables.flatMap((table) => matchesIn(project, table, directory, text)))
+    .map((tables) => tables.filter((table) => !yields(table)).flatMap((table) => matchesIn(project, table, directory, text)))
     .find(({ length }) => length > 0);
   if (matches !== undefined) return agreedResult(matches);
   const unread = groups.flat().find(({ unreadLine }) => unreadLine !== undefined);

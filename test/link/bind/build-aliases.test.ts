@@ -30,7 +30,21 @@ describe('an import alias', () => {
     ['a list', webpack("Lib: [path.resolve('none'), `${process.cwd()}/src/lib`]"), 'Lib/stock'],
     ['a target beside the importer', webpack("Lib: './lib'"), 'Lib/stock'],
     ['the first match', webpack(`${LIB}, 'Lib/stock': __dirname + '/src/other/stock'`), 'Lib/stock'],
-    ['a name that would be guessed', { ...webpack("'@': __dirname + '/src/lib'"), 'src/stock.js': '' }, '@/stock'],
+    ['a name that would be guessed', { ...webpack("'@': __dirname + '/src/lib'", "target: 'node',"), 'src/stock.js': '' }, '@/stock'],
+    [
+      'a guess, if the build may be for a browser',
+      { ...webpack("'@': __dirname + '/client'", "entry: require('./entries'),"), 'client/lib/stock.js': '' },
+      '@/lib/stock',
+    ],
+    [
+      'Babel outside tests',
+      {
+        '.babelrc': JSON.stringify({
+          env: { test: plugins({ alias: { Lib: './src/other' } }), production: plugins({ alias: { Lib: './src/lib' } }) },
+        }),
+      },
+      'Lib/stock',
+    ],
     ['a browser build around the importer', webpack(LIB, "entry: { app: ['core-js', './src/main.js'] },"), 'Lib/stock'],
     ['a server build', webpack(LIB, "target: 'node', entry: './bin/start.js',"), 'Lib/stock'],
     [
@@ -112,6 +126,11 @@ describe('an import alias', () => {
     ['endless recursion', { 'webpack.config.js': `${config('Lib: at()')}\nfunction at() { return at() + at(); }` }, /:4: .*cannot be read/],
     ['a spread', webpack("...require('./aliases')"), /:4: some import aliases .*`Lib\/stock`/],
     ['an assignment', { 'webpack.config.js': "const c = base();\nc.resolve.alias.Lib = 'x';" }, /:2: some import aliases/],
+    [
+      'a table that is filled later',
+      { 'webpack.config.js': "const alias = {};\nalias.Lib = './lib';\nmodule.exports = { resolve: { alias } };" },
+      /:2: some import aliases/,
+    ],
     ['a syntax error', { '.babelrc': '{\n"plugins": [["module-resolver" {' }, /^.babelrc:2: some import aliases/],
     ['a pasted code fence', { '.babelrc': '```json\n["module-resolver"]\n```' }, /^.babelrc:1: some import aliases/],
     ['a hard expression', babel({ alias: { '^Lib/(a+)+$': './src/lib' } }), /^.babelrc:1: .*cannot be read/],
