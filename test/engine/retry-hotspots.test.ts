@@ -118,9 +118,19 @@ describe('a retry that cannot repeat the write', () => {
     `0; const read = desk.get('/tickets'), sent = ${POST}; await Promise.all([read, sent])`,
     `Promise.all(rows.map((order) => ${POST}))`,
     `0; for (const order of rows) await ${POST}`,
+    `0; const { data } = await ${POST}; if (data.errors) throw new Error(data.errors[0])`,
+    `0; const quota = desk.get('/quota'); await ${POST}; await quota`,
   ])('is asked about if another call can be refused after the write: %s', async (work) => {
     expect(await isMarked(viaHelper(THROTTLED, work))).toBe(true);
     expect(await isMarked(`${AXIOS} ${inLoop(`await ${work}`, THROTTLED)}`)).toBe(true);
+  });
+
+  it.each([
+    ["work().then(() => desk.get('/confirm'))", true],
+    ["(await work(), desk.get('/confirm'))", true],
+    ['(await work(), Date.now())', false],
+  ])('is asked about only if the helper goes on to a remote call: %s', async (attempt, expected) => {
+    expect(await isMarked(`${AXIOS} ${retrying(THROTTLED, attempt)} export const run = (order) => again(() => ${POST});`)).toBe(expected);
   });
 
   const DEADLOCK = `import { PrismaClient } from '@prisma/client'; const prisma = new PrismaClient(); ${AXIOS}
@@ -148,6 +158,15 @@ describe('queues from one factory', () => {
     expect((await askedAtRetries(QUEUES)).map(({ location }) => location.start.line)).toEqual([9]);
   });
 
+  it.each([
+    ['thumbnails.add', '(body.urgent ? thumbnails : events).add', [8, 9]],
+    ['thumbnails.add', '({ thumbnails, events })[body.kind].add', [8, 9]],
+    ['thumbnails.add', '(body.urgent ? thumbnails : pushes).add', [9]],
+    ['events.process', 'for (const queue of [pushes, events]) queue.process', [9]],
+  ])('are matched by every queue that a receiver may be (%#)', async (from, to, lines) => {
+    expect((await askedAtRetries(QUEUES.replace(from, to))).map(({ location }) => location.start.line)).toEqual(lines);
+  });
+
   it('are all asked about if their names are not known', async () => {
     const unnamed = QUEUES.replace("open('thumbnails')", 'open(process.env.QUEUE)');
     expect((await askedAtRetries(unnamed)).map(({ location }) => location.start.line)).toEqual([8, 9]);
@@ -168,6 +187,7 @@ describe('callers that repeat a write', () => {
 
   it.each([
     ['another address behind the same call', "send('/tickets', second)", "send('/invoices', second)"],
+    ['another operation in the body', "send('/tickets', second)", "send('/tickets', { type: 'addTag', second })"],
     ['a further write', "send('/tickets', second)", "desk.post('/invoices', second).then(() => send('/tickets', second))"],
     [
       'another helper',

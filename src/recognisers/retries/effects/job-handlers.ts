@@ -4,7 +4,7 @@ import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { callersOf, factsOf, functionOf, operationsPerClient, unitsInScope } from '../../../link/callgraph/index.ts';
 import { contains, enclosing, equalitiesOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
-import { argument, calleeOf, creationOptions, libraryCalleeOf, optionAt } from '../../../link/values/index.ts';
+import { argument, calleeOf, creationOptions, creationsOf, libraryCalleeOf, libraryCallees, optionAt } from '../../../link/values/index.ts';
 import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { indirectRegistrationsIn, processMethodsOf, registrantsOf, subclassOf, withReceiver } from '../../../models/entries/index.ts';
 import type { IndirectRegistration } from '../../../models/entries/index.ts';
@@ -43,12 +43,15 @@ export function jobRegistrationAt(program: Program, ref: CallRef): IndirectRegis
 
 /** One `new Queue(name)` in a factory or base class makes a queue for each of its users. */
 export function isOtherQueue(program: Program, { callee, ref }: QueueCall, registration: CallRef): boolean {
-  const added = callee.operation.is === 'client' ? ref : callee.on?.creation;
-  const processed = libraryCalleeOf(program, registration)?.on?.creation;
-  if (added === undefined || processed === undefined) return false;
-  const names = [added, processed].map((creation) => nameArgument(program, creation));
-  const [a, b] = names.includes(undefined) ? [added, processed].map(subclassOf) : names;
-  return a !== undefined && b !== undefined && a !== b;
+  const queuesOf = ({ on }: OperationCallee): readonly CallRef[] => (on === undefined ? [] : creationsOf(on));
+  const added = callee.operation.is === 'client' ? [ref] : queuesOf(callee);
+  const processed = libraryCallees(program, registration).flatMap(queuesOf);
+  const differ = (...pair: readonly CallRef[]): boolean => {
+    const names = pair.map((creation) => nameArgument(program, creation));
+    const [a, b] = names.includes(undefined) ? pair.map(subclassOf) : names;
+    return a !== undefined && b !== undefined && a !== b;
+  };
+  return added.length > 0 && processed.length > 0 && added.every((one) => processed.every((other) => differ(one, other)));
 }
 
 export function registeredHandlers(program: Program, site: QueueCall): readonly RegisteredHandler[] {
