@@ -2,6 +2,7 @@
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { ALIAS } from '../../link/ir/index.ts';
 import { isDeclaredWrite, isPatch, namesInExpression, type Program } from '../../link/values/index.ts';
+import { keyBesideEmbeddedIds } from './idempotency/embedded-ids.ts';
 import { hasFreshTarget } from './idempotency/fresh-target.ts';
 import { assessIdempotencyKey } from './idempotency/idempotency.ts';
 import { assessKeyValue, type KeyAssessment } from './idempotency/key-value.ts';
@@ -90,7 +91,8 @@ function keyOf(program: Program, effect: SideEffect, attempt: Attempt, names: Na
   }
   const claims = partsOfEffect(program, effect).filter((part) => part !== effect && (part.statement.item?.conditionText ?? '') !== '');
   if (claims.length > 0 && claims.every((claim) => hasFreshTarget(program, claim, attempt))) return 'per-attempt';
-  const key = assessIdempotencyKey(program, ref, callee, attempt);
+  const sent = assessIdempotencyKey(program, ref, callee, attempt);
+  const key = (sent === 'stable' ? keyBesideEmbeddedIds(program, effect, attempt) : undefined) ?? sent;
   return key === 'business-id' && isPaymentOrMessage(program, ref, callee, names) ? 'none' : key;
 }
 
