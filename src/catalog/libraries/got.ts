@@ -132,6 +132,8 @@ export default {
       },
       jitter: { byDefault: true, path: 'retry.noise', amount: 100 },
       methods: { path: 'retry.methods', byDefault: ['GET', 'PUT', 'HEAD', 'DELETE', 'OPTIONS', 'TRACE', 'QUERY'] },
+      failureLists: ['retry.statusCodes', 'retry.errorCodes'],
+      hooks: { request: ['handlers', 'hooks.init', 'hooks.beforeRequest'], retry: ['hooks.beforeRetry'] },
       defaultIn: { present: '>=10.7.0' },
       evidence: [
         { kind: 'proven', result: 'lab/results/got.json#retries.request' },

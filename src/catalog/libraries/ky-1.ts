@@ -88,6 +88,7 @@ export default {
       jitter: { byDefault: false, path: 'retry.jitter', on: [true], since: { package: 'ky', version: '1.13.0' } },
       methods: { path: 'retry.methods', byDefault: ['GET', 'PUT', 'HEAD', 'DELETE', 'OPTIONS', 'TRACE'], accumulates: true, resetByCount: true },
       predicate: 'retry.shouldRetry',
+      hooks: { request: ['hooks.beforeRequest'], retry: ['hooks.beforeRetry'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/ky-1.json#retries.request' },
         { kind: 'source', version: '1.14.3', file: 'distribution/utils/normalize.js', says: 'jitter undefined' },

@@ -56,6 +56,7 @@ export default {
     request: {
       ...ky1.retries.request,
       methods: { path: 'retry.methods', byDefault: [...ky1.retries.request.methods.byDefault, 'QUERY'], accumulates: true },
+      hooks: { ...ky1.retries.request.hooks, request: ['hooks.init', 'hooks.beforeRequest'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/ky-2.json#retries.request' },
         { kind: 'source', version: '2.2.0', file: 'distribution/utils/normalize.js', says: 'it retries QUERY, which 2.0.0 did not' },

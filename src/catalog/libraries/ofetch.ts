@@ -76,9 +76,11 @@ export default {
       attempts: { paths: ['retry'], counts: 'retries', byDefault: 1, defaultOnlyForReads: true, disabledByFalse: 'retry' },
       delay: { byDefault: 'none', constant: 'retryDelay', computed: 'retryDelay' },
       jitter: { byDefault: false },
+      failureLists: ['retryStatusCodes'],
+      hooks: { request: ['onRequest'], retry: ['onRequestError'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/ofetch.json#retries.request' },
-        { kind: 'source', version: '1.5.1', file: 'dist/shared', says: 'no Retry-After, no random part' },
+        { kind: 'source', version: '1.5.1', file: 'dist/shared', says: 'no Retry-After, no random part; a failure without a response counts as status 500' },
       ],
     },
   },

@@ -166,6 +166,7 @@ export default {
       delay: { byDefault: 'growing', baseMs: 500, base: 'minTimeout', factor: { path: 'timeoutFactor', byDefault: 2 }, cap: 'maxTimeout', computed: 'retry' },
       jitter: { byDefault: false },
       methods: { path: 'methods', byDefault: ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE', 'TRACE', 'QUERY'] },
+      failureLists: ['statusCodes', 'errorCodes'],
       passedAs: { option: 'dispatcher', streamsBody: ['fetch'] },
       evidence: [
         { kind: 'proven', result: 'lab/results/undici.json#retries.retryAgent' },

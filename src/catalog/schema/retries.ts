@@ -142,6 +142,10 @@ export interface RetryFacts {
   };
   /** Requests name the retrying client in this `option`. The functions in `streamsBody` cannot send a body a second time. */
   readonly passedAs?: { readonly option: string; readonly streamsBody: readonly string[] };
+  /** Paths of lists of statuses and error codes. If all of them are set, no other failure is retried. */
+  readonly failureLists?: readonly string[];
+  /** Paths of a client's hooks. Those in `request` may change a request before it is sent, and those in `retry` may stop its retry. */
+  readonly hooks?: { readonly request: readonly string[]; readonly retry: readonly string[] };
   /** The only HTTP statuses that are retried. Other responses and lost connections are not. */
   readonly answers?: readonly number[];
   /** Of the 4xx statuses, only these are retried. Absent: not known. */

@@ -3,15 +3,19 @@ import { operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
 import { append, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RepeatedEffect, Unknown } from '../../../link/program-facts.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
-import { effectOf, isPatch, libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
+import { argument, effectOf, libraryCalleeOf, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/settings/index.ts';
-import { keyFromClient } from '../../../models/side-effects/index.ts';
+import { keyFromClient, spreadsOf } from '../../../models/side-effects/index.ts';
 import { effectsOfRequests, requestsInCallees } from '../effects/client-uses.ts';
 import { mergeEffects, NO_EFFECTS, UNKNOWN_EFFECTS, type Effects } from '../effects/effects.ts';
-import type { RetrySchedule } from './config.ts';
-import { listedMethods } from './http-methods.ts';
+import { hooksMayProtectWrite } from './client-hooks.ts';
+import { unsplitOptionValues, type RetrySchedule } from './config.ts';
+import { listsOnlySafeFailures, optionsRetryOnlySafeFailures } from './error-filters.ts';
+import { listedMethods, writeMethodOf } from './http-methods.ts';
 import { bypassesMethodRules } from './library-rules.ts';
 import { optionSources } from './option-sources.ts';
+import { reportedRetryOption } from './report-location.ts';
 import type { OptionSource } from './retry-switch.ts';
 import type { OptionSite } from './site.ts';
 
@@ -36,7 +40,10 @@ export function effectsOfDerivedClient(program: Program, site: OptionSite): Effe
 
 const UNUSED: Unknown = { kind: 'unknown', reason: 'no known request waits as these options say' };
 
-/** The client's delays are not judged if each request is sent once, or gets its delay or jitter from other options. */
+/**
+ * The client's delays are not judged if each request is sent once, or gets its delay or jitter from other options.
+ * Jitter that no options set is missed at the nearest retry option only.
+ */
 export function unusedClientDelay(program: Program, site: OptionSite): Partial<RetrySchedule> | undefined {
   const requests = isDerivedClient(site) ? requestsOf(program, site) : [];
   if (requests.length === 0) return undefined;
@@ -44,15 +51,13 @@ export function unusedClientDelay(program: Program, site: OptionSite): Partial<R
   const isSkippedWrite = (request: Request): boolean =>
     effectOf(program, request.ref, request.callee) === 'write' && retriesWrite(program, site, request) === 'no';
   const retried = requests.filter((request) => countApplies(program, site, request) !== 'no' && !isSkippedWrite(request));
-  const isWrittenIn = ({ options }: OptionSource, path: string | undefined): boolean =>
-    path !== undefined && lookUpOption(program, options, path).written.length > 0;
-  // A client's own option beats the one that it inherits.
-  const isSetElsewhere = ({ sources }: Request, path: string | undefined): boolean => {
-    const nearest = sources.find((source) => isWrittenIn(source, path));
-    return nearest !== undefined && nearest.ref.call !== site.ref.call;
-  };
-  if (retried.every((request) => isSetElsewhere(request, delay.computed))) return { delay: UNUSED, jitter: UNUSED };
-  return retried.every((request) => isSetElsewhere(request, jitter.path)) ? { jitter: UNUSED } : undefined;
+  const setterOf = (request: Request, path: string | undefined): OptionSource | undefined =>
+    sourcesInForce(program, site, request).find(({ options }) => unsplitOptionValues(program, options, path).length > 0);
+  const jitterSource = (request: Request): OptionSource | undefined =>
+    setterOf(request, jitter.path) ?? setterOf(request, delay.computed) ?? request.sources.find((source) => isSite(program, site, source));
+  const isElsewhere = (source: OptionSource | undefined): boolean => source !== undefined && source.ref.call !== site.ref.call;
+  if (retried.every((request) => isElsewhere(setterOf(request, delay.computed)))) return { delay: UNUSED, jitter: UNUSED };
+  return retried.every((request) => isElsewhere(jitterSource(request))) ? { jitter: UNUSED } : undefined;
 }
 
 function effectsOfRequest(program: Program, site: OptionSite, request: Request): Effects {
@@ -61,34 +66,88 @@ function effectsOfRequest(program: Program, site: OptionSite, request: Request):
   const { runs, ...rest } = effectsOfRequests(program, [request.ref]);
   const others = runs.filter(({ effect }) => effect !== 'write');
   const repeatsWrite = retriesWrite(program, site, request);
-  if (repeatsWrite !== 'yes') {
+  if (repeatsWrite !== 'yes' || isReportedNearer(program, site, request)) {
     const isDecided = repeatsWrite === 'no' || others.length === runs.length;
     return { ...rest, runs: others, runsKnown: rest.runsKnown && isDecided };
   }
   const clients = request.sources.slice(1).map(({ ref }) => ref);
-  const key = keyFromClient(program, clients);
+  const key = keyFromClient(program, clients) ?? (mayBeSafe(program, site, request) ? 'unknown' : undefined);
   const withKey = (run: RepeatedEffect): RepeatedEffect =>
     key !== undefined && run.effect === 'write' && run.key !== 'stable' ? { ...run, key } : run;
   return { ...rest, runs: runs.map(withKey) };
 }
 
-/** 'no' if a nearer count turns the retry off. Without a list of methods, any nearer count is a whole retry of its own. */
-function countApplies(program: Program, { ref, facts }: OptionSite, { sources }: Request): Answer {
+/** Whether a filter, a hook or an override that cannot be read may keep the write from being duplicated. */
+function mayBeSafe(program: Program, site: OptionSite, request: Request): boolean {
+  const mayProtect = ({ options }: OptionSource): boolean =>
+    hooksMayProtectWrite(program, site.facts, options) || optionsRetryOnlySafeFailures(program, { ...site, options });
+  return (
+    request.sources.some(mayProtect) ||
+    listsOnlySafeFailures(program, site, request.sources) ||
+    nearerSources(site, request).some((source) => mayHideCount(program, site, source))
+  );
+}
+
+/** `extend(() => options)` or `{ json, ...options }`. A parameter counts even if it has a default. */
+function mayHideCount(program: Program, { facts }: OptionSite, { ref, options }: OptionSource): boolean {
+  const parts = [options, ...spreadsOf(options).map((spread) => program.evaluate(spread))].flatMap((part) => possibleValuesOf(part));
+  const isOpen = (path: string): boolean => parts.some((part) => lookUpOption(program, part, path).open);
+  return argument(program, ref, 0)?.is === 'function' || facts.attempts.paths.some(isOpen);
+}
+
+/** The sources that override the options of the site. */
+function nearerSources({ ref }: OptionSite, { sources }: Request): readonly OptionSource[] {
   const own = sources.findIndex((source) => source.ref.call === ref.call);
-  for (const { options } of sources.slice(0, own)) {
+  return sources.slice(0, own);
+}
+
+/** The sources whose retry options reach the request. In ky 1, a bare `retry: 2` discards those behind it. */
+function sourcesInForce(program: Program, { facts: { methods } }: OptionSite, { sources }: Request): readonly OptionSource[] {
+  const group = methods?.resetByCount === true ? methods.path?.split('.')[0] : undefined;
+  const last = sources.findIndex(({ options }) => unsplitOptionValues(program, options, group).some(({ is }) => is === 'constant'));
+  return last === -1 ? sources : sources.slice(0, last + 1);
+}
+
+function isSite(program: Program, { facts }: OptionSite, { options }: OptionSource): boolean {
+  return reportedRetryOption(program, { facts, options }) !== undefined;
+}
+
+/** A nearer client with a retry option reports the write. The request's own option does so only if it lists the method. */
+function isReportedNearer(program: Program, site: OptionSite, request: Request): boolean {
+  const { ref, callee } = request;
+  const listsMethod = ({ options }: OptionSource): boolean => {
+    const listed = listedMethods(program, site.facts, options);
+    return listed !== 'unresolved' && listed?.includes(writeMethodOf(program, ref, callee)) === true;
+  };
+  // Only the client's site looks at the callers of a wrapper that takes the method.
+  const reportsOwnWrite = (source: OptionSource): boolean => effectOf(program, ref, callee) === 'write' && listsMethod(source);
+  return nearerSources(site, request).some(
+    (source) => isSite(program, site, source) && (source.ref.call !== ref.call || reportsOwnWrite(source)),
+  );
+}
+
+/** 'no' if the nearest count turns the retry off. Without a list of methods, any nearer count is a whole retry of its own. */
+function countApplies(program: Program, site: OptionSite, request: Request): Answer {
+  const { facts } = site;
+  const nearer = nearerSources(site, request);
+  for (const source of request.sources) {
+    const { options } = source;
     const counts = facts.attempts.paths
       .flatMap((path) => lookUpOption(program, options, path).written)
       .map(({ value }) => value)
       .filter(({ is }) => is !== 'object' && is !== 'merged');
     if (counts.length === 0) continue;
+    const isOff = counts.every((count) => count.is === 'constant' && !(Number(count.value) > 0));
+    if (!nearer.includes(source)) return isOff && source.ref.call !== site.ref.call ? 'no' : 'yes';
     if (counts.some(({ is }) => is !== 'constant')) return 'unknown';
-    return facts.methods !== undefined && counts.some((count) => count.is === 'constant' && Number(count.value) > 0) ? 'yes' : 'no';
+    return facts.methods === undefined || isOff ? 'no' : 'yes';
   }
   return 'yes';
 }
 
 /** Whether the request is retried if it is a POST or PATCH. */
-function retriesWrite(program: Program, site: OptionSite, { ref, callee, sources }: Request): Answer {
+function retriesWrite(program: Program, site: OptionSite, request: Request): Answer {
+  const { ref, callee, sources } = request;
   const { facts } = site;
   const { methods, attempts } = facts;
   if (methods === undefined) {
@@ -97,16 +156,14 @@ function retriesWrite(program: Program, site: OptionSite, { ref, callee, sources
     return counts.some(({ open }) => open) ? 'unknown' : 'no';
   }
   if (bypassesMethodRules(program, site)) return 'yes';
-  const method = isPatch(program, ref, callee) ? 'PATCH' : 'POST';
+  const method = writeMethodOf(program, ref, callee);
   let otherwise: Answer = 'no';
-  for (const { options } of sources) {
+  for (const { options } of sourcesInForce(program, site, request)) {
     const listed = listedMethods(program, facts, options);
     if (listed === 'unresolved') otherwise = 'unknown';
     else if (listed?.includes(method) === true) return 'yes';
     const replacesList = Array.isArray(listed) && methods.accumulates !== true;
-    const group = lookUpOption(program, options, methods.path?.split('.')[0] ?? '').written;
-    const discardsList = methods.resetByCount === true && group.some(({ value }) => value.is === 'constant');
-    if (replacesList || discardsList) break;
+    if (replacesList) break;
   }
   return otherwise;
 }

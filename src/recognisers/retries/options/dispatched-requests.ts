@@ -1,15 +1,20 @@
 /** Which requests name a retrying client in their options, as `request(url, { dispatcher })` names undici's `RetryAgent`? */
 import { operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
 import { append, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import type { RepeatedEffect } from '../../../link/program-facts.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
-import { optionAt, optionsArgument, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
+import { effectOf, optionAt, optionsArgument, possibleValuesOf } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { effectsOfClient } from '../effects/client-uses.ts';
 import type { Effects } from '../effects/effects.ts';
-import { listedMethods } from './http-methods.ts';
+import { listedMethods, writeMethodOf } from './http-methods.ts';
 import type { OptionSite } from './site.ts';
 
 interface DispatchedRequest {
   readonly ref: CallRef;
+  readonly callee: OperationCallee;
+  /** It may get another dispatcher instead. */
+  readonly isChoice: boolean;
   /** False if a second attempt may fail before it is sent, because its body is used up. */
   readonly canBeResent: boolean;
 }
@@ -20,8 +25,20 @@ export function effectsWithDispatched(program: Program, { ref, facts, options }:
   const requests = requestsByDispatcher(program, ref.unit).get(ref.call) ?? [];
   const resent = requests.filter(({ canBeResent }) => canBeResent).map((request) => request.ref);
   const effects = effectsOfClient(program, ref, resent);
-  const isDecided = resent.length === requests.length && listedMethods(program, facts, options) !== 'unresolved';
-  return { ...effects, runsKnown: effects.runsKnown && isDecided };
+  const listed = listedMethods(program, facts, options);
+  const isDecided = resent.length === requests.length && listed !== 'unresolved';
+  const runs = effects.runs.flatMap((run): readonly RepeatedEffect[] => {
+    const request = run.effect === 'write' ? requests.find((one) => isSentBy(run, one.ref)) : undefined;
+    if (request === undefined) return [run];
+    const isUnlisted = Array.isArray(listed) && !listed.includes(writeMethodOf(program, request.ref, request.callee));
+    if (isUnlisted && effectOf(program, request.ref, request.callee) === 'write') return [];
+    return [(isUnlisted || request.isChoice) && run.key !== 'stable' ? { ...run, key: 'unknown' } : run];
+  });
+  return { ...effects, runs, runsKnown: effects.runsKnown && isDecided };
+}
+
+function isSentBy({ location }: RepeatedEffect, { unit, call }: CallRef): boolean {
+  return location.path === unit.path && location.start.offset === call.span[0];
 }
 
 const requestsByDispatcher = defineQuery(
@@ -34,8 +51,10 @@ const requestsByDispatcher = defineQuery(
         const ref = { unit, call };
         const options = optionsArgument(program, ref, callee.operation.options ?? []);
         const canBeResent = !passedAs.streamsBody.includes(callee.name) || optionAt(program, options, 'body').is === 'undefined';
-        for (const client of possibleValuesOf(optionAt(program, options, passedAs.option))) {
-          if (client.is === 'library' && client.creation !== undefined) append(index, client.creation.call, { ref, canBeResent });
+        const clients = possibleValuesOf(optionAt(program, options, passedAs.option));
+        const request = { ref, callee, canBeResent, isChoice: clients.length > 1 };
+        for (const client of clients) {
+          if (client.is === 'library' && client.creation !== undefined) append(index, client.creation.call, request);
         }
       }
     }

@@ -4,12 +4,20 @@
  */
 import { REFUSAL_NAME } from '../../../link/heuristics/index.ts';
 import { callsWithin, functionBody, stepsIn } from '../../../link/ir/index.ts';
-import type { Frame, FunctionValue, Program } from '../../../link/values/index.ts';
+import type { Abstract, Frame, FunctionValue, Program } from '../../../link/values/index.ts';
+import { evaluateElements } from '../../../models/keywords/index.ts';
 import { lookUpOption, type WrittenOptionValue } from '../../../models/settings/index.ts';
-import { acceptsOnlySafeFailures, guardsImplySafeFailure, pathsRetryOnlySafeFailures } from '../effects/error-filters.ts';
+import {
+  acceptsOnlySafeFailures,
+  areSafeFailureCodes,
+  guardsImplySafeFailure,
+  pathsRetryOnlySafeFailures,
+} from '../effects/error-filters.ts';
 import { isFailureHiddenFromRetry } from '../effects/failure-visibility.ts';
 import type { HelperPolicy } from '../helpers/helper-policy.ts';
 import { unsplitOptionValues } from './config.ts';
+import { bypassesMethodRules } from './library-rules.ts';
+import type { OptionSource } from './retry-switch.ts';
 import { optionSites, type OptionSite } from './site.ts';
 
 export function optionsRetryOnlySafeFailures(program: Program, { facts, options }: OptionSite): boolean {
@@ -17,6 +25,19 @@ export function optionsRetryOnlySafeFailures(program: Program, { facts, options 
   if (predicates.length > 0 && predicates.every((predicate) => isSafeFailurePredicate(program, predicate))) return true;
   const hooks = unsplitOptionValues(program, options, facts.delay.hook);
   return hooks.length > 0 && hooks.every((hook) => hook.is === 'function' && throwsUnlessSafeFailure(program, hook));
+}
+
+/** Matches `retryStatusCodes: [429]`. Each list is taken from the nearest of the `sources` that sets it. Unresolved codes count as safe. */
+export function listsOnlySafeFailures(program: Program, site: OptionSite, sources: readonly OptionSource[]): boolean {
+  const isSafeList = (list: Abstract): boolean =>
+    list.is !== 'array' ||
+    evaluateElements(program, list.ref).every((code) => code.is !== 'constant' || areSafeFailureCodes([String(code.value)]));
+  const isSafeAt = (path: string): boolean =>
+    sources
+      .map(({ options }) => unsplitOptionValues(program, options, path))
+      .find((lists) => lists.length > 0)
+      ?.every(isSafeList) === true;
+  return site.facts.failureLists?.every(isSafeAt) === true && !bypassesMethodRules(program, site);
 }
 
 /** Matches `shouldRetry: (error) => error.status === 429`. An unresolved predicate counts too, which makes the verdict unknown. */

@@ -1,7 +1,8 @@
 /** Which HTTP methods does a library retry? Many clients send a POST or PATCH only once, unless the options list that method. */
 import type { RetryFacts } from '../../../catalog/schema.ts';
 import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
-import { callees, creationOptions, effectOf, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
+import { callees, creationOptions, effectOf, isPatch } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { lookUpOption } from '../../../models/settings/index.ts';
 import { usesOfClient } from '../../deadlines/index.ts';
 import { possibleArguments } from '../effects/call-inputs.ts';
@@ -26,6 +27,11 @@ export function listedMethods(program: Program, { methods }: RetryFacts, options
   if (written.length === 0) return open ? 'unresolved' : undefined;
   const listed = written.flatMap(({ value }) => methodsInArray(program, [value]) ?? UNRESOLVED_METHOD);
   return listed.includes(UNRESOLVED_METHOD) ? 'unresolved' : listed;
+}
+
+/** The method of a request, if it turns out to be a write. */
+export function writeMethodOf(program: Program, ref: CallRef, callee: OperationCallee): 'PATCH' | 'POST' {
+  return isPatch(program, ref, callee) ? 'PATCH' : 'POST';
 }
 
 /** Removes the writes if the library cannot duplicate them. */

@@ -22,8 +22,9 @@ import {
 import { jobHandlers, jobName } from '../effects/job-handlers.ts';
 import { effectsOfDerivedClient, isDerivedClient } from './derived-clients.ts';
 import { effectsWithDispatched } from './dispatched-requests.ts';
-import { optionsRetryOnlySafeFailures } from './error-filters.ts';
+import { listsOnlySafeFailures, optionsRetryOnlySafeFailures } from './error-filters.ts';
 import { withoutUnretriedWrites } from './http-methods.ts';
+import { optionSources } from './option-sources.ts';
 import { allJobsRunOnce } from './overridden-defaults.ts';
 import type { OptionSite } from './site.ts';
 
@@ -32,7 +33,10 @@ export function effectsRetriedBy(program: Program, site: OptionSite): Effects {
   // Reconnecting, or waiting for a lock, repeats no project code.
   if (form === 'connection' || form === 'contention') return NO_EFFECTS;
   const effects = form === 'redelivery' ? jobEffects(program, site) : operationEffects(program, site);
-  return { ...effects, ...safeFailureFlag(effects, () => optionsRetryOnlySafeFailures(program, site)) };
+  // The lists of a derived client are judged for each request, which may replace them.
+  const hasSafeLists = (): boolean =>
+    !isDerivedClient(site) && listsOnlySafeFailures(program, site, optionSources(program, site.ref, site.callee));
+  return { ...effects, ...safeFailureFlag(effects, () => optionsRetryOnlySafeFailures(program, site) || hasSafeLists()) };
 }
 
 /** `queue.add('mail', data, { attempts: 3 })` repeats the handlers of the queue. */
