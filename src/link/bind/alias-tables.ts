@@ -1,6 +1,5 @@
 /** Reads the import aliases in one configuration file of webpack or Babel. */
-import { extract, lineOf, type Span, type Value, type ValueId } from '../../extract/index.ts';
-import { nodesIn } from '../ir/index.ts';
+import { extract, lineOf, nodesIn, type Span, type Value, type ValueId } from '../../extract/index.ts';
 import { absolutePath, inRepository, itemsAt, propertyOf, textAt, type ConfigFile } from './config-values.ts';
 import { directoryOf } from './paths.ts';
 

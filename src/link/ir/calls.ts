@@ -1,9 +1,9 @@
 /** The calls of a file or function, found by syntax alone. */
+import { nodesIn } from '../../extract/index.ts';
 import type { Block, CallEvent, FunctionFacts, FunctionId, ValueId } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import type { CallRef } from '../values/abstract.ts';
 import { callsInPlace } from './called-in-place.ts';
-import { nodesIn } from './nodes.ts';
 import type { FileUnit } from './unit.ts';
 
 /** Calls `object.name(…)` in this file, by syntax alone. */

@@ -1,8 +1,8 @@
 /** The position of a node in the region tree of its function. */
+import { innerBlocks, isRegion } from '../../extract/index.ts';
 import type { Block, CallEvent, FunctionId, Node, Region, TryRegion } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import type { CallRef } from '../values/abstract.ts';
-import { innerBlocks, isRegion } from './regions.ts';
 import type { FileUnit } from './unit.ts';
 
 /** A region around a node, and which of its blocks leads to the node. */

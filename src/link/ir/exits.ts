@@ -1,6 +1,6 @@
 /** How control leaves a block. Exceptions thrown by calls are not exits. */
+import { walk } from '../../extract/index.ts';
 import type { Block, JumpEvent, Node, ReturnEvent, ThrowEvent, ValueId } from '../../extract/file-facts.ts';
-import { walk } from './walk.ts';
 
 export type Exit = ReturnEvent | ThrowEvent | JumpEvent;
 

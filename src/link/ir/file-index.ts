@@ -1,9 +1,9 @@
 /** Indexes over the facts of one file, built in one pass when the first is read. */
+import { walk } from '../../extract/index.ts';
 import type { CallEvent, CompareEvent, FileFacts, FunctionId, ObjectMember, Value, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import { withoutCommentsIfSql } from '../sql/comments.ts';
 import { append } from './group-by.ts';
 import { withoutSqlComments } from './templates.ts';
-import { walk } from './walk.ts';
 import { exportedWordIn } from './word.ts';
 import { membersAsWritten } from './written-members.ts';
 

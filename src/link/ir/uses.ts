@@ -1,11 +1,11 @@
 /** Finds where each value of a file is used. The facts record only the reverse: the operands of each value. */
+import { walk } from '../../extract/index.ts';
 import type { CallEvent, FunctionId, Value, ValueId } from '../../extract/file-facts.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import type { Program } from '../values/program.ts';
 import { append } from './group-by.ts';
 import { membersAsWritten } from './written-members.ts';
 import type { FileUnit } from './unit.ts';
-import { walk } from './walk.ts';
 
 /** One use of a value. `as` is the role that it plays there, and `by` is the expression that uses it. */
 export type Use =

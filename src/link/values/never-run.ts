@@ -1,9 +1,8 @@
 /** Finds code that never runs in production: it follows an unconditional exit, or is in a development-only branch. */
+import { innerBlocks, isRegion, nodesIn } from '../../extract/index.ts';
 import type { Block, Node, Span } from '../../extract/file-facts.ts';
 import { alwaysLeaves } from '../ir/exits.ts';
 import { truthThatEntersThen } from '../ir/guards.ts';
-import { nodesIn } from '../ir/nodes.ts';
-import { innerBlocks, isRegion } from '../ir/regions.ts';
 import { contains } from '../ir/span.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { defineQuery } from '../query/query.ts';

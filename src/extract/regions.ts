@@ -1,5 +1,5 @@
 /** Regions are the control-flow nodes that contain blocks of other nodes. */
-import type { Block, Node, Region } from '../../extract/file-facts.ts';
+import type { Block, Node, Region } from './file-facts.ts';
 
 /** Whether the node is a branch, switch, loop, `try` or labelled statement. */
 export function isRegion(node: Node): node is Region {
@@ -21,4 +21,19 @@ export function innerBlocks(node: Region): readonly Block[] {
     case 'label':
       return [node.body];
   }
+}
+
+/** Visits every node of a body in source order, regions before what they hold; functions within are not entered. */
+export function walk(block: Block, visit: (node: Node) => void): void {
+  for (const node of block) {
+    visit(node);
+    if (isRegion(node)) for (const inner of innerBlocks(node)) walk(inner, visit);
+  }
+}
+
+/** Every node of a body in source order, as `walk` visits them. */
+export function nodesIn(block: Block): readonly Node[] {
+  const found: Node[] = [];
+  walk(block, (node) => found.push(node));
+  return found;
 }
