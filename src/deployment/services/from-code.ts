@@ -157,6 +157,10 @@ function addProcesses(
       // The API is no part of its worker.
       if (saysBackground(principal.name) && !isBackground(main.path, directory))
         registry.rename(draft, nameOf(projects.repository, directory));
+      const [start] = principal.entries;
+      const isNamedAfterFolder = principal.name === nameOf(projects.repository, directory) && principal.workloads.length === 0;
+      if (start && isNamedAfterFolder && [start, main].every(({ path }) => isBackground(path, directory)))
+        registry.addTwin(principal, `${principal.name}-${labelOf(start.path, directory)}`, draft);
     } else if (kinds.length === 0 && main.scripted && isBackground(main.path, directory)) {
       // It starts consumers that the principal file imports too, so imports cannot tell the two processes apart.
       principal.entries.push(entryOf(main));

@@ -37,6 +37,8 @@ export class Registry {
   /** Whether processes of one folder are kept apart although a command was not traced. */
   readonly splits: boolean;
   readonly #repository: Repository;
+  /** Services that have a plain name only because they were found before `other`, with the name that tells them apart. */
+  readonly #twins: { readonly draft: Draft; readonly plain: string; readonly name: string; readonly other: Draft }[] = [];
 
   constructor(repository: Repository, splits: boolean) {
     this.#repository = repository;
@@ -78,8 +80,24 @@ export class Registry {
     let name = isTaken(wanted) ? directory.replaceAll('/', '-') : wanted;
     for (let number = 2; isTaken(name); number += 1) name = `${wanted}-${String(number)}`;
     const draft: Draft = { name, directory, language, entries: [], starts: [], evidence: [], workloads: [], functions: [] };
+    const first = this.drafts.find((other) => other.name === wanted && other.directory !== directory);
+    if (first && wanted === nameOf(this.#repository, first.directory)) this.addTwin(first, first.directory.replaceAll('/', '-'), draft);
     this.drafts.push(draft);
     return draft;
+  }
+
+  /** `draft` is to be called `name`, if `other` stays a service too. */
+  addTwin(draft: Draft, name: string, other: Draft): void {
+    this.#twins.push({ draft, plain: draft.name, name, other });
+  }
+
+  /** Renames the first of each pair of twins, or only those that get one of `names`. Settings have the last word. */
+  qualifyTwins(names?: readonly string[]): void {
+    for (const { draft, plain, name, other } of this.#twins) {
+      const isAmbiguous = draft.name === plain && this.drafts.includes(draft) && this.drafts.includes(other);
+      const isConfigured = draft.evidence.some(({ kind }) => kind === 'settings');
+      if (isAmbiguous && !isConfigured && names?.includes(name) !== false) this.rename(draft, name);
+    }
   }
 
   /** Stored reviews, answers and settings may use the earlier name, so it stays as an alias. A name that is taken changes nothing. */
