@@ -209,6 +209,8 @@ export interface BlindSpot {
   readonly package?: string;
   /** How many files it concerns, if it is known to concern several. */
   readonly files?: number;
+  /** How many routes of a service have no known handler, and how many have one. */
+  readonly routes?: { readonly service: string; readonly unfollowed: number; readonly followed: number };
   /** Items that would have been pass or n/a without it. */
   readonly blocks: readonly string[];
 }

@@ -22,15 +22,39 @@ const UNFOLLOWED_FILES: ReadonlyMap<string, string> = new Map([
   [MANY_UNRESOLVED_IMPORTS, 'whose imports were not found'],
 ]);
 
+/** A database that no entry point waits for reaches the top of the page at this many calls. */
+const MANY_CALLS = 10;
+
+/** The gaps of the services in which most routes have no known handler. The largest first. */
+function lostRoutes({ blindSpots = [] }: Review): readonly BlindSpot[] {
+  return blindSpots
+    .filter(({ routes }) => routes !== undefined && routes.unfollowed > routes.followed)
+    .toSorted((a, b) => (b.routes?.unfollowed ?? 0) - (a.routes?.unfollowed ?? 0));
+}
+
+/** The databases that take most calls of a service, though none of its entry points was seen to wait for them. The busiest first. */
+function lostStores(review: Review): readonly ServiceDependency[] {
+  const { serviceDependencies = [], services = [], nothingFound } = review;
+  const explained = lostRoutes(review).map(({ routes }) => routes?.service);
+  const served = services.filter(({ name, kind }) => kind === 'server' && !explained.includes(name)).map(({ name }) => name);
+  const callsOf = (service: string): number => serviceDependencies.reduce((sum, one) => sum + (one.service === service ? one.calls : 0), 0);
+  return serviceDependencies
+    .filter(
+      ({ service, peerKind, failsWith }) =>
+        nothingFound === undefined && served.includes(service) && peerKind === 'database' && failsWith.length === 0,
+    )
+    .filter(({ service, calls }) => calls >= MANY_CALLS && calls * 2 > callsOf(service))
+    .toSorted((a, b) => b.calls - a.calls);
+}
+
 function isAt({ at }: ServiceDependency, spot: BlindSpot): boolean {
   return at.some(({ path, line }) => path === spot.path && line === spot.line);
 }
 
 /** The code, stores, queues, payment providers and client packages whose calls were not followed, by their names in markup. The largest first. */
-function mainGaps(
-  { blindSpots = [], serviceDependencies = [], pageDependencies = [] }: Review,
-  { text, code }: Markup,
-): readonly (readonly [string, readonly [BlindSpot, ...BlindSpot[]]])[] {
+function mainGaps(review: Review, { text, code }: Markup): readonly (readonly [string, readonly [BlindSpot, ...BlindSpot[]]])[] {
+  const { blindSpots = [], serviceDependencies = [], pageDependencies = [] } = review;
+  const lost = lostRoutes(review);
   const packages = pageDependencies.filter(({ isPackage }) => isPackage);
   const nameOf = (spot: BlindSpot): string => {
     const { files = 1 } = spot;
@@ -49,15 +73,28 @@ function mainGaps(
     const hasRow = pageDependencies.some(({ name }) => name === dependency?.peer);
     return dependency && hasRow && !isFollowed ? text(`a client of ${dependency.peer}`) : '';
   };
-  const largestFirst = blindSpots.toSorted((a, b) => (b.files ?? 1) - (a.files ?? 1));
+  const largestFirst = blindSpots.filter((spot) => !lost.includes(spot)).toSorted((a, b) => (b.files ?? 1) - (a.files ?? 1));
   return [...groupBy(largestFirst, nameOf)].filter(([name]) => name !== '');
 }
 
 /** For the top of the page. What it names is not listed again at the end. Empty if there is nothing. */
 export function notFollowedLine(review: Review, markup: Markup): string {
-  const names = mainGaps(review, markup).map(([name, [spot]]) => `${name} (${where(spot, markup)})`);
-  if (names.length === 0) return '';
-  return `${markup.strong('Not followed:')} calls through ${firstOf(names, MAX_NAMED)}. The lists below may lack what runs through them.`;
+  const { text, strong } = markup;
+  const lost = lostRoutes(review);
+  const routes = lost.reduce((sum, spot) => sum + (spot.routes?.unfollowed ?? 0), 0);
+  const stores = lostStores(review);
+  const ways = stores.map(({ service, peer, calls }) => text(`${service} to its ${calls} calls of ${peer}`));
+  const others = mainGaps(review, markup);
+  const names = others.map(([name, [spot]]) => `${name} (${where(spot, markup)})`);
+  const places = lost.map((spot) => where(spot, markup));
+  const gaps = [
+    { size: routes, words: `${count(routes, 'route')} with no known handler (${firstOf(places, MAX_NAMED)})` },
+    { size: stores[0]?.calls ?? 0, words: `the way from the routes of ${firstOf(ways, MAX_NAMED, ', and of ')}` },
+    { size: Math.max(0, ...others.map(([, [{ files = 1 }]]) => files)), words: `calls through ${firstOf(names, MAX_NAMED)}` },
+  ];
+  const largestFirst = gaps.filter(({ size }) => size > 0).toSorted((a, b) => b.size - a.size);
+  if (largestFirst.length === 0) return '';
+  return `${strong('Not followed:')} ${largestFirst.map(({ words }) => words).join('; ')}. The lists below may lack what runs through them.`;
 }
 
 export function unseenBlocks(review: Review, markup: Markup): readonly string[] {
@@ -69,8 +106,9 @@ export function unseenBlocks(review: Review, markup: Markup): readonly string[] 
       .slice(0, MAX_NAMED)
       .flatMap(([, spots]) => spots),
   );
+  const lost = lostRoutes(review);
   // The fold has only the details of what is named elsewhere.
-  const isNamed = (spot: BlindSpot): boolean => spot.package !== undefined || atTop.has(spot);
+  const isNamed = (spot: BlindSpot): boolean => spot.package !== undefined || atTop.has(spot) || lost.includes(spot);
   const packages = [...new Set(blindSpots.flatMap((spot) => spot.package ?? []))].filter(
     (name) => ![...atTop].some((spot) => spot.package === name),
   );
