@@ -1,7 +1,7 @@
 /** Checks of consumers and their queues, and of handlers that both write to a database and publish. */
 import { duration } from '../../rules/shared/core/define-rule.ts';
 import { resultOf } from '../../src/base/recording.ts';
-import type { ConsumerModel, ServiceModel } from '../../src/system/index.ts';
+import { namedTopics, type ConsumerModel, type ServiceModel } from '../../src/system/index.ts';
 import type { Evidence } from '../model/review.ts';
 import type { Reviewed } from '../scope/reviewed.ts';
 import { breaks, holds, unknown } from './evidence.ts';
@@ -38,8 +38,10 @@ export function poisonMessage(service: ServiceModel, consumer: ConsumerModel, { 
   const acknowledgesFailures = judgements
     .filter(({ rule, verdict, messageId }) => rule === 'no-early-ack' && verdict === 'breaks' && messageId === 'swallowed')
     .some(({ location }) => system.contextOf?.(location).functions.some((span) => entry?.functions.has(span)));
-  const what = `After a timeout or crash of its handler, ${broker} redelivers a message with no limit and no dead-letter queue.`;
-  return { ...breaks('poison-message', at, describeRedelivery(consumer), service), ...(acknowledgesFailures && { what }) };
+  const what = acknowledgesFailures
+    ? `After a timeout or crash of its handler, ${broker} redelivers a message with no limit and no dead-letter queue.`
+    : describeRedelivery({ ...consumer, topics: namedTopics(consumer) });
+  return { ...breaks('poison-message', at, describeRedelivery(consumer), service), what };
 }
 
 /** What happens to a failing message where nothing limits its redelivery. */
@@ -86,12 +88,12 @@ function deadLetter(service: ServiceModel, consumer: ConsumerModel, reviewed: Re
 /** Lambda reads `batchItemFailures` only if the event source asks for it. Otherwise a normal return completes the whole batch. */
 function failedItems(service: ServiceModel, { entry, trigger, lambda }: ConsumerModel): readonly Evidence[] {
   if (entry?.returnsFailedItems !== true || trigger === undefined || trigger.reportsItemFailures === true) return [];
-  const returns = `${lambda?.name ?? entry.name} returns batchItemFailures`;
-  return [
-    trigger.reportsItemFailures === false
-      ? breaks('ignored-item-failures', trigger.at, `${returns}, but its event source does not enable ReportBatchItemFailures.`, service)
-      : unknown(trigger.at, `${returns}; whether its event source reads them is not known.`, service),
-  ];
+  const name = lambda?.name ?? entry.name;
+  const shown = lambda?.isUnnamed ? `The handler in ${entry.location.path}` : name;
+  if (trigger.reportsItemFailures === undefined)
+    return [unknown(trigger.at, `${shown} returns batchItemFailures; whether its event source reads them is not known.`, service)];
+  const fault = 'returns batchItemFailures, but its event source does not enable ReportBatchItemFailures.';
+  return [{ ...breaks('ignored-item-failures', trigger.at, `${name} ${fault}`, service), what: `${shown} ${fault}` }];
 }
 
 /** AWS advises this many function timeouts, plus the batching window, so that a throttled batch can be retried. */
@@ -103,9 +105,16 @@ function visibility(service: ServiceModel, { queue, lambda, entry, trigger }: Co
   const worstCase = entry?.latency?.end === 'known' ? entry.latency.ms : undefined;
   const runs = lambda ? lambda.timeoutMs.value : worstCase;
   if (hidden === undefined || runs === undefined)
-    return [unknown(at, `The visibility timeout of ${queue.name} could not be compared with its handler.`, service)];
-  const note = `${queue.name} hides a message for ${duration(hidden)}, and its handler can run for ${duration(runs)}.`;
-  if (hidden <= runs) return [breaks('visibility-timeout', at, note, service)];
+    return [
+      unknown(
+        at,
+        `The visibility timeout of ${queue.isUnnamed ? 'this queue' : queue.name} could not be compared with its handler.`,
+        service,
+      ),
+    ];
+  const fact = `hides a message for ${duration(hidden)}, and its handler can run for ${duration(runs)}.`;
+  const note = `${queue.isUnnamed ? 'This queue' : queue.name} ${fact}`;
+  if (hidden <= runs) return [{ ...breaks('visibility-timeout', at, `${queue.name} ${fact}`, service), what: note }];
   if (trigger?.batchWindowMs?.unresolved !== undefined) return [unknown(at, `${note} Its batching window is unresolved.`, service)];
   const advised = trigger ? VISIBILITY_FACTOR * runs + (trigger.batchWindowMs?.value ?? 0) : 0;
   if (hidden >= advised) return [holds(at, note, service)];

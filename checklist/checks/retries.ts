@@ -144,10 +144,12 @@ export function repeatedWrites(reviewed: Reviewed): readonly Evidence[] {
         (request) =>
           request.routes.includes(entry) && system.dependencies.some((other) => other.calls.includes(request.call) && retriedByMesh(other)),
       );
-      const note = `${entry.name} moves money through ${peer.name} with ${key}${isRetried ? ', and the mesh retries it' : ''}.`;
+      const deed = `moves money through ${peer.name} with ${key}${isRetried ? ', and the mesh retries it' : ''}.`;
+      const what = `${entry.name} ${deed}`;
       // Up to 0.12.0 each was a problem, and what a team recorded about that must keep its place.
       const isProblem = isRetried || isRecordedPayment?.(placeOf(location)) === true;
-      return [isProblem ? breaks('double-payment', location, note, service) : unknown(location, note, service)];
+      if (!isProblem) return [unknown(location, what, service)];
+      return [{ ...breaks('double-payment', location, `${entry.formerName ?? entry.name} ${deed}`, service), what }];
     }),
   );
   const consumers = redelivered(reviewed).flatMap(({ service, consumer }) => unprovenWrites(service, consumer));

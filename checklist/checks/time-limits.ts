@@ -70,23 +70,28 @@ function callerLimits({ system, deadlineAt }: Reviewed): ReadonlyMap<EntryModel,
   return limits;
 }
 
-/** Where several functions of a service export `handler`, the function's name tells them apart. */
-function nameOf({ functions }: ServiceModel, { name, sharedName = name, location }: EntryModel): string {
+/** Where several functions of a service export `handler`, the function's name tells them apart. Stored outcomes know a failure by `stored`. */
+function namesOf(
+  { functions }: ServiceModel,
+  { name, sharedName = name, formerName = name, location }: EntryModel,
+): Record<'name' | 'stored', string> {
   const namesakes = functions.filter(({ entry }) => entry?.exportName === sharedName);
   const [own, another] = namesakes.filter(({ entry }) => entry?.path === location.path);
-  return namesakes.length > 1 && own !== undefined && another === undefined ? own.name : name;
+  if (namesakes.length < 2 || own === undefined || another !== undefined) return { name, stored: formerName };
+  return { name: own.isUnnamed ? name : own.name, stored: own.name };
 }
 
 function compare(service: ServiceModel, entry: EntryModel, limits: readonly TimeLimit[]): readonly Evidence[] {
   const { latency, location } = entry;
-  const name = nameOf(service, entry);
+  const { name, stored } = namesOf(service, entry);
   const [shortest] = [...limits].sort((a, b) => (a.ms ?? Number.MAX_VALUE) - (b.ms ?? Number.MAX_VALUE));
   if (shortest === undefined) return [];
   if (shortest.ms === undefined) return [unknown(location, `For ${name}, ${shortest.what} could not be resolved.`, service)];
   const limit = `${shortest.what} is ${duration(shortest.ms)}`;
   const fails = (risk: RiskId, deed: string): readonly Evidence[] => {
-    const site = breaks(risk, location, `${name} in ${service.name} ${deed}.`, service);
-    return [service.presumed?.has(location.path) === true ? { ...site, what: `${name} ${deed}.` } : site];
+    const site = breaks(risk, location, `${stored} in ${service.name} ${deed}.`, service);
+    const subject = service.presumed?.has(location.path) === true ? name : `${name} in ${service.name}`;
+    return [{ ...site, what: `${subject} ${deed}.` }];
   };
   if (latency?.end === 'unbounded') return fails('no-timeout', `waits for a call with no timeout, and ${limit}`);
   if (latency !== undefined && latency.ms > shortest.ms) return fails('outlives-caller', `can take ${duration(latency.ms)}, but ${limit}`);

@@ -127,7 +127,10 @@ export function hotspotPlaces(items: readonly Pick<ItemReview, 'hotspots'>[], wo
 
 function hotspotText({ source, repeats, question, observation = question }: ReviewedHotspot, worker: Worker | undefined): string {
   if (worker === undefined) return observation;
-  if (!repeats || source !== 'unguarded-schedule') return `\`${worker.mainCall ?? withoutTokens(worker.name)}\`: ${observation}`;
+  if (!repeats || source !== 'unguarded-schedule') {
+    const isSaidAgain = worker.mainCall !== undefined && worker.mainCall === repeats?.call;
+    return isSaidAgain ? observation : `\`${worker.mainCall ?? withoutTokens(worker.name)}\`: ${observation}`;
+  }
   return workerText(worker) + (repeats.call === worker.mainCall ? '' : ` It calls \`${repeats.call}\`.`);
 }
 

@@ -1,5 +1,5 @@
 /** Names entry points and peers in a sentence. */
-import { qualified, qualifiersOf, type EntryModel, type Peer, type ServiceModel } from '../../src/system/index.ts';
+import { namedTopics, qualified, qualifiersOf, type EntryModel, type Peer, type ServiceModel } from '../../src/system/index.ts';
 import { count } from '../checks/evidence.ts';
 
 export interface ServiceEntry {
@@ -49,7 +49,10 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
     return given.startsWith('/') ? given : `the ${given} handler`;
   }
   const isExported = service.functions.some(({ entry }) => entry?.exportName === name) && !GENERIC_NAME.test(name);
-  const lambda = service.functions.find((one) => one.name === qualifier);
+  const lambda = service.functions.find((one) => one.name === qualifier && one.isUnnamed !== true);
+  const deployedAs = service.functions.filter(({ entry }) => entry?.path === location.path);
+  const isKnownByFile = deployedAs.length > 0 && deployedAs.every(({ isUnnamed }) => isUnnamed);
+  const hasNoTrigger = by === 'message' && consumer === undefined && deployedAs.length > 0;
   // A platform's schedule follows the path that it requests.
   const own = given.replace(/ \([^()*]*\*[^()]*\)$/, '').replace(/^\//, '');
   const candidates = [
@@ -57,11 +60,11 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
     lambda?.name,
     (isExported || registeredAt) && given === '' && !HTTP_METHOD.test(name) ? name : undefined,
     by === 'request' || GENERIC_NAME.test(handlerName ?? '') ? undefined : handlerName,
-    moduleName(location.path),
+    isKnownByFile ? undefined : moduleName(location.path),
   ];
-  const source = consumer?.topics[0] ?? (poller && own !== '' && !CRON_EXPRESSION.test(own) ? own : undefined);
+  const source = (consumer && namedTopics(consumer)[0]) ?? (poller && own !== '' && !CRON_EXPRESSION.test(own) ? own : undefined);
   const subject = source ?? candidates.find((one) => one !== undefined && one !== '' && (by === 'request' || !NAME_OF_ROLE.test(one)));
-  const [noun, other] = NOUNS[poller ? 'poller' : by];
+  const [noun, other] = hasNoTrigger ? ['handler', 'function'] : NOUNS[poller ? 'poller' : by];
   if (subject === undefined) return `the ${by === 'job' ? other : noun} in ${location.path.split('/').slice(-2).join('/')}`;
   const unused = [noun, other].find((word) => !subject.toLowerCase().includes(word));
   return unused === undefined ? subject : `the ${subject} ${unused}`;

@@ -1,6 +1,6 @@
 /** Questions for the meeting. Each names something in this repository that its files cannot answer. */
 import type { Location } from '../../src/link/program-facts.ts';
-import type { Line, ServiceModel } from '../../src/system/index.ts';
+import { namedTopics, type Line, type ServiceModel } from '../../src/system/index.ts';
 import { groupHotspots } from '../answers/hotspot-groups.ts';
 import { defaultLocationOf, judgedServices } from '../checks/evidence.ts';
 import { guidelines } from '../guidelines/index.ts';
@@ -102,7 +102,9 @@ function afterPayment({ system }: Reviewed): readonly Question[] {
 /** Only about known writes: a call of unknown effect may be a read or a lock. */
 function duplicates(reviewed: Reviewed): readonly Question[] {
   return judgedServices(reviewed).flatMap((service) =>
-    service.consumers.flatMap(({ entry, topics: [topic], redelivery }) => {
+    service.consumers.flatMap((consumer) => {
+      const { entry, redelivery } = consumer;
+      const [topic] = namedTopics(consumer);
       const writes = [...(entry?.reaches ?? [])].filter(({ role, effect }) => role === 'call' && effect === 'write');
       const write = writes.find(({ payment }) => payment) ?? writes[0];
       if (write === undefined || redelivery === 'none') return [];

@@ -1,5 +1,6 @@
 /** One row for each job, consumer, schedule, workflow, webhook and poller. */
 import type { EntryWork } from '../../src/recognisers/index.ts';
+import { namedTopics } from '../../src/system/index.ts';
 import { withPlaceIds } from '../model/place-ids.ts';
 import { comparePlaces, compareText, lineKey, placeOf, siteKey } from '../model/place.ts';
 import type { BackgroundFact, Worker } from '../model/review.ts';
@@ -94,7 +95,7 @@ function rowOf(
   const failure = failureOf(worker, work, endless, sites.acks(worker), entry?.webhook ? sites.webhookFailures(worker) : []);
   const name = nameOf(worker);
   const kind = kindOf(worker, work);
-  const hasTopic = worker.consumers.some(({ topics }) => topics.length > 0) || (entry?.by === 'job' && entry.ownPaths.length > 0);
+  const hasTopic = worker.consumers.some((one) => namedTopics(one).length > 0) || (entry?.by === 'job' && entry.ownPaths.length > 0);
   const isNamedByPoll = entry?.poller !== undefined && polls.length > 0;
   const within = entry === undefined && !hasTopic ? run?.functionAt?.(at)?.name : undefined;
   const handlersAt = (entry?.handlersAt ?? []).map(placeOf).filter((place) => lineKey(place) !== lineKey(at));
@@ -154,7 +155,7 @@ function kindOf({ entry, consumers }: FoundWorker, work: EntryWork | undefined):
 }
 
 function nameOf({ entry, consumers, polls: [poll] }: FoundWorker): string {
-  const topics = [...new Set(consumers.flatMap((consumer) => consumer.topics))].join(', ');
+  const topics = [...new Set(consumers.flatMap(namedTopics))].join(', ');
   if (topics !== '') return topics;
   if (entry === undefined) return consumers[0]?.broker ?? `poll ${poll?.name ?? ''}`.trim();
   if (entry.by === 'job' && entry.ownPaths.length > 0) return entry.ownPaths.join(', ');

@@ -302,6 +302,8 @@ export interface MeshAuthentication {
 
 export interface LambdaFunction {
   readonly name: string;
+  /** `name` is not in the code. It is a key that stored ids depend on, and is not shown. */
+  readonly isUnnamed?: boolean;
   readonly format: Format;
   readonly at: Location;
   /** The handler in source; undefined when it was not found. */
@@ -337,6 +339,8 @@ export interface Trigger {
   readonly broker?: string | undefined;
   /** What it subscribes to, unless that is a queue of the repository. */
   readonly topics?: readonly string[] | undefined;
+  /** As for a function, of `topics`. */
+  readonly isUnnamed?: boolean;
   /** A sentence about a failure setting that is written but has no effect. */
   readonly remark?: string | undefined;
   readonly batchWindowMs?: Fact<number> | undefined;
@@ -365,6 +369,8 @@ export interface Queue {
   /** Unique in a deployment. */
   readonly id: string;
   readonly name: string;
+  /** As for a function. */
+  readonly isUnnamed?: boolean;
   readonly format: Format;
   readonly at: Location;
   readonly visibilityTimeoutMs: Fact<number>;

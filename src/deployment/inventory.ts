@@ -55,6 +55,8 @@ export class Inventory {
   readonly subscriptions: TopicSubscription[] = [];
   /** The names of topics, streams and tables, by resource id. */
   readonly eventSources = new Map<string | undefined, string>();
+  /** The ids of those whose name is not in the code. */
+  readonly unnamedSources = new Set<string | undefined>();
   readonly meshRoutes: MeshRoute[] = [];
   readonly meshDestinations: MeshDestination[] = [];
   readonly meshAuthentication: MeshAuthentication[] = [];
@@ -71,7 +73,9 @@ export class Inventory {
       });
       const triggers = declared.lambda.triggers.map((trigger) => {
         const name = this.eventSources.get(trigger.queue);
-        return name === undefined ? trigger : { ...trigger, topics: [name] };
+        return name === undefined
+          ? trigger
+          : { ...trigger, topics: [name], ...(this.unnamedSources.has(trigger.queue) && { isUnnamed: true }) };
       });
       const lambda = { ...declared.lambda, environment: environment.map(keep), triggers: triggers.map(keep) };
       this.functions[index] = { ...declared, lambda };

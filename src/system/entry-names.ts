@@ -3,16 +3,35 @@ import type { LambdaFunction } from '../deployment/index.ts';
 import type { Location } from '../link/index.ts';
 import type { EntryReach } from '../recognisers/index.ts';
 import { isSameEntry } from './entry-points.ts';
-import type { EntryModel, ServiceModel } from './model.ts';
+import { namedTopics } from './lambda-consumers.ts';
+import type { ConsumerModel, EntryModel, ServiceModel } from './model.ts';
 
 /** Names of files, folders and functions that say nothing about an entry point. */
 const GENERIC = /^(?:index|main|app|default|run|handler|lambda|route|page|src)$/;
 
 type Candidates = readonly (string | undefined)[];
 
-export function withDistinctNames(service: ServiceModel, handlers: ReadonlyMap<LambdaFunction, EntryReach | undefined>): ServiceModel {
-  const topicOf = (entry: EntryModel): string | undefined =>
-    service.consumers.find((consumer) => isSameEntry(consumer.entry, entry))?.topics[0];
+type Handlers = ReadonlyMap<LambdaFunction, EntryReach | undefined>;
+
+export function withDistinctNames(service: ServiceModel, handlers: Handlers): ServiceModel {
+  const named = new Map([...handlers].filter(([{ isUnnamed }]) => isUnnamed !== true));
+  const former = distinctEntries(service, handlers, ({ topics }) => topics);
+  const entries = distinctEntries(service, named, namedTopics).map((entry, index) => {
+    const formerName = former[index]?.name ?? entry.name;
+    return formerName === entry.name ? entry : { ...entry, formerName };
+  });
+  return { ...service, entries };
+}
+
+function distinctEntries(
+  service: ServiceModel,
+  handlers: Handlers,
+  topicsOf: (consumer: ConsumerModel) => readonly string[],
+): readonly EntryModel[] {
+  const topicOf = (entry: EntryModel): string | undefined => {
+    const consumer = service.consumers.find((one) => isSameEntry(one.entry, entry));
+    return consumer && topicsOf(consumer)[0];
+  };
   const candidatesOf = (entry: EntryModel): Candidates => {
     const lambda = [...handlers].find(([, handler]) => isSameEntry(handler, entry))?.[0];
     const { paths, location, handlerName = 'default' } = entry;
@@ -22,13 +41,12 @@ export function withDistinctNames(service: ServiceModel, handlers: ReadonlyMap<L
     return [lambda?.name, topicOf(entry), ...inCode];
   };
   const qualifiers = qualifiersOf(service.entries, ({ name }) => name, candidatesOf);
-  const entries = service.entries.map((entry): EntryModel => {
+  return service.entries.map((entry): EntryModel => {
     // `new Worker(QueueName.Mail, send)` is known by its queue, even without a namesake.
     const queue = entry.by === 'job' ? topicOf(entry) : undefined;
     const qualifier = qualifiers.get(entry) ?? (entry.name.includes(queue ?? '') ? undefined : queue);
     return qualifier === undefined ? entry : { ...entry, name: qualified(entry.name, qualifier), sharedName: entry.name, qualifier };
   });
-  return { ...service, entries };
 }
 
 /** The entry points as the review lists them: a registration stands once for each method and path that it serves. */

@@ -3,6 +3,7 @@ export { buildSystem } from './build-system.ts';
 export { indexCode } from './code-index.ts';
 export { findDecisionRecords } from './decision-records.ts';
 export { listedEntries, qualified, qualifiersOf } from './entry-names.ts';
+export { namedTopics } from './lambda-consumers.ts';
 export { productionWorkloads } from './variants.ts';
 export { shellOf, stopSignalOf } from './stopping.ts';
 export type * from './model.ts';

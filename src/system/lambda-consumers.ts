@@ -29,6 +29,11 @@ export function lambdaConsumers(
   });
 }
 
+/** The topics of a consumer that may be shown. A construct whose id is computed has none. */
+export function namedTopics({ topics, queue, trigger }: ConsumerModel): readonly string[] {
+  return (queue ?? trigger)?.isUnnamed === true ? [] : topics;
+}
+
 function policyOfTrigger({ kind, at, topics, retriesEnd, keepsFailures }: Trigger, lambda: LambdaFunction): Policy | undefined {
   const common = { at, redeliveryMs: undefined };
   if (kind === 'queue') return { ...common, redelivery: 'unknown', deadLetter: 'unknown' };

@@ -26,6 +26,7 @@ interface FunctionSettings extends Pick<DeclaredFunction, 'code' | 'handler' | '
 /** A function that later calls can add to. */
 export interface FunctionDraft extends FunctionSettings {
   readonly call: Call;
+  readonly isUnnamed: boolean;
   readonly triggers: Trigger[];
   readonly routes: GatewayRoute[];
 }
@@ -35,6 +36,10 @@ interface QueueSettings {
   readonly visibility: Tree;
   readonly deadLetter: Tree;
   readonly maxReceiveCount: Tree;
+}
+
+function mention(noun: string, { name, isUnnamed }: Pick<Call, 'name' | 'isUnnamed'>): string {
+  return isUnnamed ? `this ${noun}` : `the ${noun} ${name}`;
 }
 
 /** One CDK or SST application. */
@@ -76,8 +81,8 @@ export class Application {
     const taken = new Set([...this.#functions, ...this.#inventory.functions.map(({ lambda }) => lambda)].map(({ name }) => name));
     let { name } = settings;
     for (let suffix = 2; taken.has(name); suffix++) name = `${settings.name}-${suffix}`;
-    const draft = { ...settings, name, call, triggers: [], routes: [] };
-    if (call.conditional) this.notStatic(call, `Whether the function ${name} is deployed`, ['functions']);
+    const draft = { ...settings, name, isUnnamed: call.isUnnamed && settings.name === call.name, call, triggers: [], routes: [] };
+    if (call.conditional) this.notStatic(call, `Whether ${mention('function', draft)} is deployed`, ['functions']);
     this.#functions.push(draft);
     this.#addFailureTarget(settings.onFailure);
     return draft;
@@ -98,11 +103,12 @@ export class Application {
   addQueue(call: Call, { name, visibility, deadLetter, maxReceiveCount }: QueueSettings): void {
     const { unresolved } = deadLetter.content;
     const isUnknown = unresolved !== undefined && this.calls.of(deadLetter)?.type.includes('Queue') !== true;
-    if (call.conditional) this.notStatic(call, `Whether the queue ${call.name} is deployed`, ['queues']);
+    if (call.conditional) this.notStatic(call, `Whether ${mention('queue', call)} is deployed`, ['queues']);
     this.#addFailureTarget(deadLetter);
     this.#queues.set(call.id, {
       id: call.id,
       name: label(name) ?? call.name,
+      ...(call.isUnnamed && label(name) === undefined && { isUnnamed: true }),
       format: this.#format,
       at: call.at,
       visibilityTimeoutMs: quantity(visibility).factOr(duration, VISIBILITY_TIMEOUT_MS),
@@ -126,11 +132,13 @@ export class Application {
   /** Names a topic, stream or table, for the triggers and variables that refer to it. */
   addSource(call: Call, name: Tree): void {
     this.#inventory.eventSources.set(call.id, label(name) ?? call.name);
+    if (call.isUnnamed && label(name) === undefined) this.#inventory.unnamedSources.add(call.id);
   }
 
   addTrigger(fn: FunctionDraft | undefined, call: Call, type: string, source: EventSource): void {
     if (source.onFailure) this.#addFailureTarget(source.onFailure);
-    if (fn && call.conditional && !fn.call.conditional) this.notStatic(call, `Whether a trigger of ${fn.name} is deployed`, ['functions']);
+    if (fn && call.conditional && !fn.call.conditional)
+      this.notStatic(call, `Whether a trigger of ${fn.isUnnamed ? 'a function' : fn.name} is deployed`, ['functions']);
     fn?.triggers.push(...triggerOf(type, call.at, source));
   }
 
@@ -169,6 +177,7 @@ export class Application {
       const hasDeadLetter = onFailure.content.reference !== undefined || (onFailure.text ?? 'false') !== 'false';
       const lambda = {
         name,
+        ...(fn.isUnnamed && { isUnnamed: true }),
         format: this.#format,
         at: fn.call.at,
         timeoutMs: quantity(fn.timeout).factOr(duration, defaults.timeoutMs),

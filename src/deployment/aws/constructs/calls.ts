@@ -21,6 +21,8 @@ export interface Call extends Pick<LibraryCall, 'form' | 'conditional'> {
   /** For a construct: its parent, id and options. */
   readonly scope: Call | undefined;
   readonly name: string;
+  /** Its id is computed, so `name` is only that of its class. */
+  readonly isUnnamed: boolean;
   readonly props: Tree;
 }
 
@@ -49,6 +51,7 @@ export class Calls {
         given.map((value) => this.#tree(value)),
       );
       const idPosition = type.startsWith('sst.aws.') ? 0 : 1;
+      const ownName = label(args.get(idPosition));
       const call: Call = {
         id: `${path}#${this.all.length}`,
         at,
@@ -61,7 +64,8 @@ export class Calls {
         members: callee.members.slice(0, -1),
         isForeign: receiver?.isForeign ?? !OWN_PACKAGE.test(String(callee.root)),
         scope: this.of(args.get(0)),
-        name: label(args.get(idPosition)) ?? method,
+        name: ownName ?? method,
+        isUnnamed: ownName === undefined,
         props: args.get(idPosition + 1),
       };
       this.all.push(call);

@@ -64,7 +64,7 @@ function readFunction(app: Application, call: Call): void {
       .or(props.get('onFailure'))
       .or(props.get('deadLetterTopic'))
       .or(props.get('deadLetterQueueEnabled')),
-    environment: app.entries(props.get('environment'), `The environment of ${name}`, ['environment']),
+    environment: app.entries(props.get('environment'), `The environment of ${call.isUnnamed ? 'a function' : name}`, ['environment']),
     defaults: { timeoutMs: LAMBDA_TIMEOUT_MS, memoryMb: LAMBDA_MEMORY_MB },
   });
   for (const source of props.get('events').oneOrMany) addEventSource(app, fn, call, source);
