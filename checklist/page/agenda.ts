@@ -1,6 +1,6 @@
 /** "Start here": the top of the open work, and the places where money moves. */
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
-import { consequenceOf, paysWithoutKey } from '../../rules/shared/hotspots/meeting-order.ts';
+import { paysWithoutKey } from '../../rules/shared/hotspots/meeting-order.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { isSeedCode } from '../../src/base/seed-code.ts';
 import type { SystemModel } from '../../src/system/index.ts';
@@ -11,24 +11,29 @@ import { reaches } from '../model/severity.ts';
 import { isLastRisk } from '../risks/rank-risks.ts';
 import { placesOfOpenRisks } from './same-fact.ts';
 
-const MIN_ENTRIES = 3;
+/** Up to this length, the list takes hotspots that repeat an outside write. */
+const SHORT_LIST = 3;
 const MAX_PLACES = 3;
 const QUESTIONS: Readonly<Partial<Record<string, QuestionDefinition>>> = pageQuestions;
 
 type Topic = Omit<AgendaEntry, 'also'>;
 
-/** A short list is filled with work that may run twice or never, and then with the lesser work. */
-export function pageAgenda(review: Review, system: Pick<SystemModel, 'unstarted' | 'isUnused'> = {}): readonly AgendaEntry[] {
+/** Work below high has no entry. A medium problem is mentioned in an entry at its line. */
+export function pageAgenda(
+  review: Review,
+  system: Pick<SystemModel, 'unstarted' | 'isUnused'> = {},
+  repeatsOutsideWrite: (hotspot: Hotspot) => boolean = () => false,
+): readonly AgendaEntry[] {
   const open = openPlaces(review);
   const hotspotsWith = (accepts: (hotspot: Hotspot) => boolean): readonly Topic[] =>
     hotspotTopics(review, open, (hotspot) => accepts(hotspot) && system.isUnused?.(hotspot.location) !== true);
   const { serious, lesser, last } = workTopics(review, system);
   const money = [...hotspotsWith(paysWithoutKey), ...hotspotsWith(({ stakes }) => stakes === 'money')];
-  const repeated = hotspotsWith((hotspot) => consequenceOf(hotspot) !== undefined);
-  const isHigh = ({ id }: Topic): boolean => review.openWork?.some((work) => work.id === id && reaches(work.severity, 'high')) === true;
+  const repeated = hotspotsWith(repeatsOutsideWrite);
   const length = Math.min(byLine([...serious, ...money]).length, byLine(serious).length + MAX_PLACES);
-  return byLine([...serious, ...money, ...repeated, ...lesser, ...last])
-    .filter(([first], index) => index < Math.max(MIN_ENTRIES, length) || (last.includes(first) && isHigh(first)))
+  return byLine([...serious, ...money, ...repeated, ...last, ...lesser])
+    .filter(([first]) => !lesser.includes(first))
+    .filter((topics, index) => index < Math.max(SHORT_LIST, length) || topics.some((topic) => last.includes(topic)))
     .map(([first, ...others]) => {
       const repeats = (review.pageProblems ?? [])
         .filter((problem) => [first, ...others].some(({ kind, id }) => kind === 'problem' && id === problem.id))
@@ -55,11 +60,12 @@ function workTopics(
   const topics: ReturnType<typeof workTopics> = { serious: [], lesser: [], last: [] };
   const unusedLines = new Set(findings.flatMap((finding) => (finding.unused ? lineKey(placeOf(finding.location)) : [])));
   for (const { kind, id, title, severity, at } of openWork) {
+    if (!reaches(severity, 'medium')) continue;
     if (kind === 'problem' && (unusedLines.has(lineKey(at)) || unstarted?.has(at.path))) continue;
     const risk = systemRisks.find((one) => kind === 'problem' && one.id === id);
     const topic = { kind, id, title, text: ((risk?.coveredBy && risk.unaddressed) ?? risk)?.what ?? title, at };
-    if (risk && isLastRisk(risk)) topics.last.push(topic);
-    else topics[reaches(severity, 'high') ? 'serious' : 'lesser'].push(topic);
+    if (reaches(severity, 'high')) topics[risk && isLastRisk(risk) ? 'last' : 'serious'].push(topic);
+    else topics.lesser.push(topic);
   }
   return topics;
 }

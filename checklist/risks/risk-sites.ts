@@ -2,9 +2,11 @@
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { overlaps } from '../../rules/shared/core/overlaps.ts';
 import { append } from '../../src/base/group-by.ts';
+import { shortestEnding } from '../../src/base/path-endings.ts';
 import type { Location, RetryConstruct } from '../../src/link/index.ts';
 import type { CodeContext, PeerCall } from '../../src/recognisers/index.ts';
 import type { DependencyModel, Peer, ServiceModel } from '../../src/system/index.ts';
+import { callersOfUnknownHosts } from '../dependencies/split-by-caller.ts';
 import { placeOf } from '../model/place.ts';
 import type { Evidence, Place } from '../model/review.ts';
 import { findingKey, type Reviewed } from '../scope/reviewed.ts';
@@ -23,6 +25,8 @@ export interface RiskSite {
   /** Those of `service` first. */
   readonly entries: readonly ServiceEntry[];
   readonly peer: Peer | undefined;
+  /** The one file that makes its calls, if their host is unknown. The table of dependencies names the host after it. */
+  readonly callerOfHost: string | undefined;
   /** The remote calls that it concerns. */
   readonly calls: readonly PeerCall[];
   readonly retryForm: RetryConstruct['form'] | undefined;
@@ -55,6 +59,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
   const retryAt = new Map(sites.flatMap(({ retries }) => retries).map((retry) => [keyOf(retry.location), retry]));
   const callsAt = indexCalls(system.services);
   const clients = system.services.flatMap(({ calls }) => calls.filter(({ role }) => role === 'client'));
+  const callers = callersOfUnknownHosts(system.edges);
 
   /** The call or client at the place, else those that the finding points to, else those behind the code. */
   function callsOf(key: string, related: readonly Location[], context: CodeContext | undefined): readonly PeerCall[] {
@@ -96,6 +101,8 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
         system.dependencies.filter((one) => one.service === service),
       );
     const isUnattributed = service === undefined && system.services.some(({ files }) => files.has(evidence.path));
+    const [caller, ...otherCallers] = new Set(naming.map(({ origin }) => origin.path));
+    const hasOneCaller = peer?.isUnresolved === true && caller !== undefined && otherCallers.length === 0 && callers.includes(caller);
     return {
       evidence,
       judgement,
@@ -105,6 +112,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       isUnused: judgement?.unused === true || system.unstarted?.has(evidence.path) === true,
       entries: [...entries.values()],
       peer,
+      callerOfHost: hasOneCaller ? shortestEnding(caller, callers) : undefined,
       calls,
       retryForm: retry?.form,
     };

@@ -1,8 +1,9 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
 import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
 import { subjectAt } from '../checks/evidence.ts';
+import { placeOf } from '../model/place.ts';
 import { entriesLabel, peerLabel } from './entry-label.ts';
-import type { RiskSite } from './risk-sites.ts';
+import { placeKey, type RiskSite } from './risk-sites.ts';
 
 /**
  * What the service does, by rule or `rule/message`. `{peer}`, `{store}` and `{retried}` name the peer; other placeholders are data of
@@ -132,6 +133,25 @@ export function headline(site: RiskSite): string {
     : `${subject} ${phrase}, in ${where}.`;
 }
 
+/** The headline for a reader who sees nothing else. It names `owner`, the function around the site, and what is called there. */
+export function standaloneHeadline(site: RiskSite, owner: string | undefined): string {
+  const { evidence, service, entries, calls, callerOfHost, peer, judgement } = site;
+  const phrase = service && phraseOf(site);
+  const inCode = evidence.what ?? evidence.note;
+  if (service === undefined || phrase === undefined) {
+    return owner === undefined || inCode.includes(`\`${owner}\``) ? inCode : `In \`${owner}\`: ${inCode}`;
+  }
+  // Where the peer has no name, the finding's own words say what is called.
+  const namesPeer = peerLabel(peer) !== undefined || callerOfHost !== undefined;
+  const detail = judgement === undefined || namesPeer ? [] : [inCode];
+  if (owner === undefined) return [headline(site), ...detail].join(' ');
+  const subject = subjectAt(service, evidence.path) === service.name ? service.name : 'the code';
+  const isClient = calls.some(({ role, location }) => role === 'client' && placeKey(placeOf(location)) === placeKey(evidence));
+  const deed = isClient ? `Through the client that \`${owner}\` creates, ${subject} ${phrase}.` : `In \`${owner}\`, ${subject} ${phrase}.`;
+  const own = entries.filter((one) => one.service === service);
+  return [deed, ...detail, ...(own[0] ? [`That code can be reached from ${entriesLabel(own[0], own.length)}.`] : [])].join(' ');
+}
+
 const UNSENT_EVENT = 'The sender does not repeat the event, so failed work is lost.';
 const REPEATED_EVENT = 'A slow or failed response makes the sender repeat the event.';
 
@@ -179,7 +199,8 @@ function phraseOf(site: RiskSite): string | undefined {
   if (template === undefined) return phraseOfNote(site);
   const name = peerLabel(site.peer);
   const isHttp = calls.length > 0 && calls.every(({ category }) => category === 'http');
-  const peer = name ?? (isHttp ? 'an HTTP endpoint' : 'another system');
+  const host = site.callerOfHost && `the host behind ${site.callerOfHost}`;
+  const peer = name ?? host ?? (isHttp ? 'an HTTP endpoint' : 'another system');
   const values: Readonly<Record<string, string>> = {
     ...judgement?.data,
     peer,
@@ -196,7 +217,10 @@ const ABOUT_AN_ENTRY: ReadonlySet<string> = new Set(['double-payment', 'no-timeo
 function phraseOfNote({ evidence: { risk = '', note }, entries }: RiskSite): string | undefined {
   if (note.startsWith('This retry ')) return note.slice(0, -1).replace('This retry', 'has a retry that');
   if (!ABOUT_AN_ENTRY.has(risk)) return undefined;
-  const subjects = entries.flatMap(({ entry, service }) => [`${entry.name} in ${service.name} `, `${entry.name} `]);
+  const subjects = entries.flatMap(({ entry: { name, formerName = name }, service }) => [
+    `${formerName} in ${service.name} `,
+    `${formerName} `,
+  ]);
   const subject = subjects.find((one) => note.startsWith(one));
   return subject && note.slice(subject.length, -1);
 }

@@ -74,7 +74,7 @@ describe('the agenda', () => {
     `import { setTimeout as sleep } from 'node:timers/promises';\n${POOL}` +
     ['create', 'join', 'renew'].map((name) => handler(name, FETCH, WRITES)).join('');
 
-  it('fills a short list with lesser problems', async () => {
+  it('does not fill a short list with lesser problems', async () => {
     const root = service(
       code +
         handler(
@@ -82,7 +82,7 @@ describe('the agenda', () => {
           "for (let i = 0; i < 3; i++) try { return await fetch('https://a.acme.dev', { signal: AbortSignal.timeout(900) }); } catch { await sleep(100 * 2 ** i); }",
         ),
     );
-    expect(await agendaIn(root)).toEqual(['no-timeout', 'retry-storm']);
+    expect(await agendaIn(root)).toEqual(['no-timeout']);
   });
 
   it('has no place where no money moves', async () => {

@@ -2,13 +2,11 @@
 import { posix } from 'node:path';
 import type { CitedLines, Repository } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { shortestEnding } from '../../base/path-endings.ts';
 import { toUri } from '../sarif-location.ts';
 import type { Markup, PageOptions } from './markup.ts';
 import { placeLabel } from './phrases.ts';
 import type { RiskPlace } from './risks.ts';
-
-/** Names that say nothing without their folder. */
-const GENERIC_NAME = /^(?:index|route|page)\.[^/]+$/;
 
 /** The lines on the forge. Where it lacks them, the link starts at `base`: the path from the report's folder to the repository. */
 export function placeUrl(
@@ -27,15 +25,8 @@ export function withShortLabels(markup: Markup, files: PageOptions['files'], lin
   const byName = groupBy(files ?? [], (file) => posix.basename(file));
   function shortPath(path: string): string {
     const namesakes: readonly string[] = byName.get(posix.basename(path)) ?? [];
-    const isFree = (ending: string): boolean => namesakes.every((file) => file === path || !`/${file}`.endsWith(`/${ending}`));
-    if (!isFree(path)) return `./${path}`;
-    if (!namesakes.includes(path)) return path;
-    return endingsOf(path).findLast((ending) => !GENERIC_NAME.test(ending) && isFree(ending)) ?? path;
+    if (namesakes.some((file) => file.endsWith(`/${path}`))) return `./${path}`;
+    return namesakes.includes(path) ? shortestEnding(path, namesakes) : path;
   }
   return { ...markup, place: (place) => link(placeLabel({ ...place, path: shortPath(place.path) }), place) };
-}
-
-/** The whole path first. */
-function endingsOf(path: string): readonly string[] {
-  return path.split('/').map((_, index, parts) => parts.slice(index).join('/'));
 }

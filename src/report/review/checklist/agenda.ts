@@ -32,8 +32,9 @@ export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room
       ...places.filter(isJoined).map((place) => spaced(italic('Also a hotspot:'), sentenceAt(place, markup))),
     ];
     const problem = problems.find(({ id }) => id === entry.id);
+    const sentence = entry.text !== problem?.places[0]?.text && withCodeSpans(entry.text, markup);
     const content = problem
-      ? spaced(strong(problem.title), `${extentOf(problem)}.`, text(problem.risk.consequence), recorded(problem, markup))
+      ? spaced(strong(problem.title), `${extentOf(problem)}.`, sentence, text(problem.risk.consequence), recorded(problem, markup))
       : stacked(markup, `${bold(withCodeSpans(entry.title, markup))} (hotspot: code to judge).`, sentenceAt(entry, markup));
     const own = foldedAfter(problem ? placeItems(problem, markup) : [], room.placesOfFix);
     return { id: anchor, content, ...own, children: (own.children ?? []).toSpliced(1, 0, ...joined.map((line) => ({ content: line }))) };
