@@ -3,8 +3,8 @@ import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { DependencyModel } from '../../src/system/index.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { AgendaEntry, Place, Review } from '../model/review.ts';
-import { placeKey, riskSites } from '../risks/risk-sites.ts';
-import { standaloneHeadline } from '../risks/risk-wording.ts';
+import { entriesReaching, placeKey, riskSites } from '../risks/risk-sites.ts';
+import { locatedIn, standaloneHeadline } from '../risks/risk-wording.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { pageAgenda } from './agenda.ts';
 import { failingSites } from './problems.ts';
@@ -38,13 +38,14 @@ export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun |
     return evidence ? standaloneHeadline(siteOf(evidence), ownerOf(at)) : text;
   }
 
-  function hotspotText({ id, text }: AgendaEntry): string {
+  function hotspotText({ id, at, text }: AgendaEntry): string {
     const hotspot = hotspots.find(({ fingerprint }) => fingerprint === id);
-    const target = hotspot && outsideTarget(hotspot);
-    const owner = owners.get(id);
-    const where = owner === undefined || text.includes(owner.slice(owner.lastIndexOf('.') + 1)) ? '' : `In \`${owner}\`: `;
+    if (hotspot === undefined) return text;
+    const target = outsideTarget(hotspot);
     const isToName = target !== undefined && target.isUnresolved !== true && !text.includes(target.name);
-    return `${where}${text}${isToName ? ` The write goes to ${target.name}.` : ''}`;
+    const context = system.contextOf?.(hotspot.location);
+    const entries = system.services.flatMap((service) => entriesReaching(service, placeKey(at), [], context));
+    return locatedIn(isToName ? `${text} The write goes to ${target.name}.` : text, owners.get(id), entries);
   }
 
   return pageAgenda(review, system, (hotspot) => outsideTarget(hotspot) !== undefined).map((entry) => {

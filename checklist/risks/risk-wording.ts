@@ -2,7 +2,7 @@
 import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
 import { subjectAt } from '../checks/evidence.ts';
 import { placeOf } from '../model/place.ts';
-import { entriesLabel, peerLabel } from './entry-label.ts';
+import { entriesLabel, entryLabel, peerLabel, type ServiceEntry } from './entry-label.ts';
 import { placeKey, type RiskSite } from './risk-sites.ts';
 
 /**
@@ -139,7 +139,7 @@ export function standaloneHeadline(site: RiskSite, owner: string | undefined): s
   const phrase = service && phraseOf(site);
   const inCode = evidence.what ?? evidence.note;
   if (service === undefined || phrase === undefined) {
-    return owner === undefined || inCode.includes(`\`${owner}\``) ? inCode : `In \`${owner}\`: ${inCode}`;
+    return locatedIn(inCode, owner, entries);
   }
   // Where the peer has no name, the finding's own words say what is called.
   const namesPeer = peerLabel(peer) !== undefined || callerOfHost !== undefined;
@@ -149,7 +149,19 @@ export function standaloneHeadline(site: RiskSite, owner: string | undefined): s
   const isClient = calls.some(({ role, location }) => role === 'client' && placeKey(placeOf(location)) === placeKey(evidence));
   const deed = isClient ? `Through the client that \`${owner}\` creates, ${subject} ${phrase}.` : `In \`${owner}\`, ${subject} ${phrase}.`;
   const own = entries.filter((one) => one.service === service);
-  return [deed, ...detail, ...(own[0] ? [`That code can be reached from ${entriesLabel(own[0], own.length)}.`] : [])].join(' ');
+  return [deed, ...detail, ...(own[0] ? [reachOf(own[0], own.length)] : [])].join(' ');
+}
+
+/** Adds the function to a sentence that lacks it, or else the entry points that reach the code. */
+export function locatedIn(sentence: string, owner: string | undefined, entries: readonly ServiceEntry[]): string {
+  if (owner !== undefined)
+    return sentence.includes(`${owner.slice(owner.lastIndexOf('.') + 1)}\``) ? sentence : `In \`${owner}\`: ${sentence}`;
+  const [first] = entries;
+  return first === undefined || sentence.includes(entryLabel(first)) ? sentence : `${sentence} ${reachOf(first, entries.length)}`;
+}
+
+function reachOf(first: ServiceEntry, total: number): string {
+  return `That code can be reached from ${entriesLabel(first, total)}.`;
 }
 
 const UNSENT_EVENT = 'The sender does not repeat the event, so failed work is lost.';

@@ -91,6 +91,14 @@ app.get('/count', async (req, res) => res.json(await db.query('SELECT count(*) F
     );
   });
 
+  it('names the route of a hotspot in an anonymous function', async () => {
+    const code = `import Stripe from 'stripe';
+const stripe = new Stripe(process.env.STRIPE_KEY, { timeout: 2000, maxNetworkRetries: 0 });
+app.post('/pay', async (req, res) => res.json(await stripe.paymentIntents.create({ amount: req.body.amount, currency: 'eur', confirm: true })));`;
+    const root = project({ 'package.json': manifest({ dependencies: { express: '5', stripe: '17' } }), 'main.js': server(code) });
+    expect(sentences(await json(root))).toEqual([expect.stringMatching(/^`stripe\.paymentIntents\.create` .+ reached from POST \/pay\.$/)]);
+  });
+
   it('is left out where only lesser problems were found', async () => {
     const code = `app.get('/rate', async (req, res) => res.json(await (await fetch('https://rates.example.com/', { ${TIMED} })).json()));`;
     const root = project({ 'main.js': server(code) });

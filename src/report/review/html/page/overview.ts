@@ -124,11 +124,11 @@ function agendaItem(entry: AgendaEntry, { work: all, markup, words }: PageContex
       entry.also.map((other, index) => [index > 0 && '; ', link(other)]),
       '.',
     );
-  const consequence = work && !isFromReviewer(work.risk) && [words(work.risk.consequence), ' '];
+  const consequence = work && !isFromReviewer(work.risk) && [' ', h('span', { class: 'consequence' }, words(work.risk.consequence))];
   const summary =
     work && isFromReviewer(work.risk)
       ? recordedSummary(work.risk, markup)
-      : [h('strong', {}, link(entry)), h('p', {}, words(entry.text), ' ', consequence, also)];
+      : [h('strong', {}, link(entry)), consequence, h('p', {}, words(entry.text), ' ', also)];
   return h(
     'li',
     { 'data-of': `${entry.kind} ${entry.id}`, 'data-state': 'open' },
