@@ -207,6 +207,41 @@ describe('the HTML report', () => {
     expect(printed).not.toContain('Row 5 ');
   });
 
+  it('starts with all code closed, and a link from "Start here" opens that of its problem', async () => {
+    const page = await open(await blankHtml());
+    expect(await page.locator('figure.code:visible').count()).toBe(0);
+    const cited = await page.locator('.problem mark').first().textContent();
+    expect(cited?.trim(), "the cited line is there for the browser's search").toBeTruthy();
+    await page.locator('.agenda strong a').first().click();
+    expect(await page.locator('.problem:target figure.code:visible').count()).toBeGreaterThan(0);
+  });
+
+  it('counts every hotspot on a tile, and has a legend for each colour', async () => {
+    const page = await open(await toHtml(withRows(review, 20), NO_SOURCES));
+    expect(await page.locator('#tally-5').innerText()).toMatch(/\b20 hotspots$/);
+    const colours = (selector: string): Promise<readonly string[]> =>
+      page.evaluate(`[...document.querySelectorAll('${selector}')].map((one) => getComputedStyle(one).color)`);
+    expect(await colours('.tile-legend .number')).toEqual(expect.arrayContaining([...(await colours('.tile .number'))]));
+    expect(await page.locator('.tile-legend').innerText()).toMatch(/critical\s+high\s+medium\s+low/);
+  });
+
+  it('prints every place of a problem in the hand-out, and says what it leaves out', async () => {
+    const form = { identity: 'hand-out', seen: () => '', imported: {}, listed: '' };
+    const page = await open(await toHtml(withRows(review, 20), { ...NO_SOURCES, form }));
+    expect(await page.locator('.left-out:visible').count()).toBe(0);
+    await page.getByText('15 more', { exact: true }).click();
+    await page.locator('.place', { hasText: 'Row 10 ' }).getByLabel('Fine', { exact: true }).check();
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('.problem .more .site').count()).toBeGreaterThan(0);
+    expect(await page.locator('.site > .cited:visible').count()).toBe(await page.locator('.site > .cited').count());
+    const handOut = await page.locator('main').innerText();
+    expect(handOut).toMatch(/This hand-out leaves out the code[^]+Row 10 [^]+Not printed: the rows of 14 open hotspots/);
+    await page.emulateMedia({ media: 'screen' });
+    await page.getByLabel('Approved', { exact: true }).check();
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('.left-out:visible').allInnerTexts()).toEqual([expect.stringContaining('These minutes leave out')]);
+  });
+
   it.each(['html', 'md'])('opens a fold inside its question, and shows markup in names and paths as text, in %s', async (format) => {
     const named = withRows(review, 7, `${BEFORE_BACKTICKS} **b** _i_`);
     const content = format === 'html' ? await toHtml(named, NO_SOURCES) : marked.parse(toMarkdown(named), { async: false });

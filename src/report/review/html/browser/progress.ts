@@ -3,6 +3,7 @@ import {
   conflictsWith,
   conflictText,
   hotspotsText,
+  leftOutText,
   meterText,
   questionsText,
   ratedText,
@@ -61,7 +62,15 @@ function showChapter(chapter: Chapter, actions: readonly HTMLElement[]): void {
   show(`conflict-${number}`, isStated ? '' : conflictText(conflicts));
 }
 
+function showLeftOut(): void {
+  for (const note of all('.question > .left-out')) {
+    const { length } = all('.more .place[data-state=open]:not([data-edited])', note.parentElement ?? note);
+    note.textContent = leftOutText(length);
+  }
+}
+
 export function showProgress(): void {
+  showLeftOut();
   const actions = all('#actions [data-kind]:not([hidden])');
   const total = tallyOf(actions, chapters, 0);
   show('open-work', workText(total));

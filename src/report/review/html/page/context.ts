@@ -35,15 +35,13 @@ export interface PageContext extends Printers {
   readonly places: ReadonlyMap<string, AskedPlace>;
   /** By the id of a place, the problem that it repeats and is printed with. */
   readonly repeated: ReadonlyMap<string, Problem>;
-  /** The ids under "Start here", whose code starts unfolded. */
-  readonly leads: ReadonlySet<string>;
   /** A sentence with names from the code in backticks. */
   readonly words: (text: string) => Html;
 }
 
 export function pageContext(printers: Printers): PageContext {
   const { review, markup } = printers;
-  const { pageQuestions = [], pageAgenda = [] } = review;
+  const { pageQuestions = [] } = review;
   const work = workOf(review);
   const problems = problemsOf(review);
   const chapters = review.guidelines.map((guideline): Chapter => {
@@ -66,7 +64,6 @@ export function pageContext(printers: Printers): PageContext {
     places: new Map(pageQuestions.flatMap((question) => question.places.map((place) => [place.id, { place, question }]))),
     // Of two problems, the worse one takes the place.
     repeated: new Map(repeats.reverse()),
-    leads: new Set(pageAgenda.map(({ id }) => id)),
     words: (text) => trusted(withCodeSpans(text, markup)),
   };
 }

@@ -23,7 +23,7 @@ import type { PageContext } from './context.ts';
 import { newsSection } from './news.ts';
 import { placeBadge, sectionHead } from './parts.ts';
 import { hotspotsText, questionsText, ratedText, severityText, workText } from './tally.ts';
-import { tile } from './tiles.ts';
+import { tile, tileLegend } from './tiles.ts';
 
 const NO_PROOF = 'Nothing here proves that a guideline is met.';
 
@@ -38,6 +38,7 @@ export function overview(context: PageContext): Html {
     form.notices(),
     newsSection(context),
     h('div', { id: 'summary', class: 'tiles' }, glancesOf(review).map(tile)),
+    tileLegend(),
     agenda.length > 0
       ? h(
           'section',

@@ -37,17 +37,12 @@ interface Cited {
 }
 
 /** The link to a place, and the fold with all the code that it cites. */
-export function citedCode({ at, also = [], lines }: Cited, isOpen: boolean, { code, markup }: PageContext, after?: Child): Child {
+export function citedCode({ at, also = [], lines }: Cited, { code, markup }: PageContext, after?: Child): Child {
   if (at.path === '.') return undefined;
   const marks = lines ?? [at, ...also];
   const shown = code.show(marks);
   const links = new Set((shown ? [at] : marks).map((place) => markup.place(place)));
-  return h(
-    'div',
-    { class: 'cited' },
-    trusted([...links].join(', ')),
-    shown && h('details', { open: isOpen }, h('summary', {}, 'Code'), shown, after),
-  );
+  return h('div', { class: 'cited' }, trusted([...links].join(', ')), shown && h('details', {}, h('summary', {}, 'Code'), shown, after));
 }
 
 /** The first rows, and the others in a fold. */

@@ -31,10 +31,10 @@ export function problemCard(problem: Problem, context: PageContext): Html {
 }
 
 function siteItem(problem: Problem, site: ProblemPlace, index: number, context: PageContext): Html {
-  const { markup, form, words, leads } = context;
+  const { markup, form, words } = context;
   const sentence = h('p', {}, words(site.text), site.ignored && [' ', badge('ignored in the code, not accepted', 'review')]);
   const body = [
-    citedCode(site, index === 0 && leads.has(problem.id), context),
+    citedCode(site, context),
     index === 0 && h('p', { class: 'fix' }, trusted(fixOf(problem, markup))),
     site.fix && h('p', { class: 'fix' }, h('i', {}, 'Fix here:'), ' ', words(site.fix)),
   ];

@@ -1,12 +1,13 @@
 /** The card of a question, with the places at which the meeting answers it. */
 import type { LabelledLine, PageQuestion, QuestionPlace, Review } from '../../../../../checklist/index.ts';
 import { count } from '../../../markdown-text.ts';
-import { answerOf, arranged, groupLocations, newsAt, type OpenGroup } from '../../checklist/questions.ts';
+import { answerOf, arranged, groupLocations, isOpen, newsAt, type OpenGroup } from '../../checklist/questions.ts';
 import { sinceBadge } from '../../outcome.ts';
 import { badge } from '../components.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { AskedPlace, PageContext } from './context.ts';
 import { answerable, citedCode, firstRows, record } from './parts.ts';
+import { leftOutText } from './tally.ts';
 
 const VISIBLE_PLACES = 5;
 
@@ -16,6 +17,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
   const own = places.filter(({ id }) => !repeated.has(id));
   const { rows, visible, title } = arranged({ ...question, places: own }, review, review.pageHides?.openPlaces ? 0 : VISIBLE_PLACES);
   const items = rows.map((row) => ('open' in row ? groupItem(row, context) : placeItem({ place: row, question }, context)));
+  const folded = rows.slice(visible);
   const hosts = new Map(places.toReversed().map(({ id }) => [repeated.get(id), id]));
   const pointers = [...hosts].map(
     ([problem, id]) => problem && h('p', {}, 'See also ', h('a', { href: `#place-${id}` }, problem.title), '.'),
@@ -26,6 +28,7 @@ export function questionCard(question: PageQuestion, context: PageContext): Html
     { class: 'card question', 'data-question': question.id },
     h('header', {}, h('h3', {}, kind, ' ', question.question), hint && h('p', {}, words(hint)), pointers),
     firstRows(items, visible, title),
+    folded.length > 0 && h('p', { class: 'left-out' }, leftOutText(folded.filter((row) => !('open' in row) && isOpen(row)).length)),
   );
 }
 
@@ -36,7 +39,7 @@ function groupItem({ id, text, open }: OpenGroup, { form, markup, words }: PageC
 }
 
 export function placeItem({ place, question }: AskedPlace, context: PageContext): Html {
-  const { review, markup, form, words, leads, repeated } = context;
+  const { review, markup, form, words, repeated } = context;
   const { id, state, text } = place;
   const news = newsAt(place, review);
   const sentence = h(
@@ -47,7 +50,7 @@ export function placeItem({ place, question }: AskedPlace, context: PageContext)
     news && [' ', trusted(sinceBadge(news, markup))],
   );
   const cited = { ...place, ...(place.lines && { lines: [...place.lines, ...changedLines(place, review)] }) };
-  const body = [citedCode(cited, leads.has(id), context, callersFold(place, context)), record(answerOf(place, review, markup))];
+  const body = [citedCode(cited, context, callersFold(place, context)), record(answerOf(place, review, markup))];
   return h(
     'div',
     { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.id },

@@ -31,7 +31,8 @@ export function tileText(tally: Tally): string {
     problems.length > 0 && counted(problems.length, 'problem'),
     dismissed > 0 && `${dismissed} dismissed`,
     risks.length > 0 && counted(risks.length, 'risk'),
-    openQuestions(tally) > 0 && counted(openQuestions(tally), 'question'),
+    openHotspots(tally) > 0 && counted(openHotspots(tally), 'hotspot'),
+    openHotspots(tally) === 0 && openQuestions(tally) > 0 && counted(openQuestions(tally), 'question'),
   ];
   return parts.filter(Boolean).join(' · ') || (questions.length > 0 ? 'All answered' : 'Nothing seen either way');
 }
@@ -46,6 +47,11 @@ export function openHotspots({ questions }: Tally): number {
 
 export function hotspotsText(tally: Tally): string {
   return `${counted(openHotspots(tally), 'hotspot')} to judge`;
+}
+
+/** For the open hotspots of a fold, which the hand-out does not print. */
+export function leftOutText(hotspots: number): string {
+  return hotspots > 0 ? `Not printed: the ${hotspots === 1 ? 'row' : 'rows'} of ${counted(hotspots, 'open hotspot')}.` : '';
 }
 
 /** `ratings` has an empty text for a guideline without one. */

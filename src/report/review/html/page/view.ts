@@ -22,6 +22,11 @@ import { record, sectionHead, sideSection } from './parts.ts';
 import { problemCard, riskCard } from './problem.ts';
 import { questionCard } from './question.ts';
 
+const HAND_OUT =
+  "This hand-out leaves out the code, the guidelines' tables and notes, the rules, and the hotspots that a question counts as not printed. The HTML page has them.";
+const MINUTES =
+  'These minutes leave out "Start here", the dependencies, the open places and questions, the code, the guidelines\' tables and notes, and the rules. The HTML page has them.';
+
 /** `explanations` has the markup for each rule. */
 export function checklistView(context: PageContext, explanations: ReadonlyMap<string, string>): Html {
   const { review, markup, chapters } = context;
@@ -36,6 +41,8 @@ export function checklistView(context: PageContext, explanations: ReadonlyMap<st
     'div',
     { id: 'evidence' },
     overview(context),
+    h('p', { id: 'hand-out', class: 'left-out' }, HAND_OUT),
+    h('p', { id: 'minutes', class: 'left-out' }, MINUTES),
     riskSection(context),
     changeSections(review, markup).map(proseSection),
     proseSection({ id: 'system', title: 'The system', blocks: statementBlocks(system, markup) }),
