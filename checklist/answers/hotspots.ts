@@ -130,7 +130,9 @@ export function reviewHotspotAnswers(
   return hotspots.map(withExpiry).map((given) => {
     const cover = coverOf(given);
     if (cover?.outcome?.status === 'fixed') return { ...given, ...statusAfterFix(given, cover.id, present) };
-    const found = { ...given, ...statusOf(given, reviewed, present), ...(isStale(given) && { stale: true }) };
+    // An open risk stays whatever becomes of its hotspot, and says itself when its code needs a recheck.
+    const isOnlyLink = cover !== undefined && cover.outcome === undefined && given.answer === 'no' && !given.proposed;
+    const found = { ...given, ...statusOf(given, reviewed, present, isOnlyLink), ...(isStale(given) && { stale: true }) };
     if (given.risk === undefined || cover) return found;
     const problem = `${subjectOf(given)} names the risk ${given.risk}, but no risk has that id. Correct or remove \`risk\`.`;
     return { ...found, problem: found.problem === undefined ? problem : `${problem} ${found.problem}` };
@@ -159,6 +161,7 @@ function statusOf(
   given: HotspotAnswer,
   { date, system, allServices }: Reviewed,
   present: ReadonlySet<string>,
+  isOnlyLink: boolean,
 ): Pick<ReviewedHotspotAnswer, 'status' | 'problem'> {
   const subject = subjectOf(given);
   const listed = fingerprintsOf(given);
@@ -166,18 +169,18 @@ function statusOf(
   // A review of one part does not see the hotspots of the others.
   const seesAll = system.services === allServices;
   if (unmatched.length === listed.length) {
-    return seesAll
-      ? { status: 'orphaned', problem: `${subject} matches no hotspot; the code may have changed. It is kept.` }
-      : { status: 'unneeded' };
+    if (!seesAll) return { status: 'unneeded' };
+    return { status: 'orphaned', ...(!isOnlyLink && { problem: `${subject} matches no hotspot; the code may have changed. It is kept.` }) };
   }
   const invalid = whyInvalid(given, date);
   if (invalid) {
     const problem = `${subject} ${invalid.reason}.`;
     const current = listed.filter((id) => !unmatched.includes(id) && whyInvalid(forMember(given, id), date) === undefined);
+    if (isOnlyLink && isStale(given)) return { status: current.length === 0 ? invalid.status : 'applied' };
     if (current.length === 0) return { status: invalid.status, problem };
     return { status: 'applied', problem: `${problem} It still counts for ${current.length} of its ${listed.length} hotspots.` };
   }
-  if (seesAll && unmatched.length > 0)
+  if (seesAll && unmatched.length > 0 && !isOnlyLink)
     return { status: 'applied', problem: `${subject} lists hotspots that are gone: ${unmatched.map(shortId).join(', ')}.` };
   return { status: 'applied', ...missingPlace(given, subject) };
 }

@@ -1,6 +1,7 @@
 /** The checklist item or guideline that a risk at a place of the page falls under. */
 import type { QuestionId } from '../guidelines/page-questions.ts';
-import type { PageQuestion, Review, ReviewerRisk } from '../model/review.ts';
+import { lineKey } from '../model/place.ts';
+import type { PageQuestion, Place, QuestionPlace, Review, ReviewerRisk } from '../model/review.ts';
 import { shortId } from '../model/short-id.ts';
 import { fingerprintsOf } from './hotspots.ts';
 
@@ -42,13 +43,22 @@ export function guidelineOfAddedRisk(id: string): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
-export function withGuideline<Risk extends Pick<ReviewerRisk, 'id' | 'items' | 'guideline'>>(
+/** For a risk that stores neither item nor guideline: the only guideline whose questions without an item cite its line. */
+function guidelineAt(at: Place, questions: readonly PageQuestion[]): number | undefined {
+  const cites = ({ at: own, also }: QuestionPlace): boolean => [own, ...also].some((place) => lineKey(place) === lineKey(at));
+  const citing = questions.filter(({ id, places }) => ITEM_OF_QUESTION[id] === undefined && places.some(cites));
+  const [only, another] = new Set(citing.map(({ guideline }) => guideline));
+  return another === undefined ? only : undefined;
+}
+
+export function withGuideline<Risk extends Pick<ReviewerRisk, 'id' | 'items' | 'guideline' | 'at'>>(
   risk: Risk,
   { hotspotAnswers = [], pageQuestions = [] }: Review,
 ): Risk {
-  if (risk.items.length > 0) return risk;
+  if (risk.items.length > 0 || risk.guideline !== undefined) return risk;
   const covered = hotspotAnswers.filter((given) => (given.risk ?? shortId(given.fingerprint)) === risk.id).flatMap(fingerprintsOf);
   const question = pageQuestions.find(({ places }) => places.some(({ id }) => covered.includes(id)));
-  const guideline = guidelineOfAddedRisk(risk.id) ?? question?.guideline;
+  const ofLostPlace = covered.length > 0 ? guidelineAt(risk.at, pageQuestions) : undefined;
+  const guideline = guidelineOfAddedRisk(risk.id) ?? question?.guideline ?? ofLostPlace;
   return guideline === undefined ? risk : { ...risk, guideline };
 }

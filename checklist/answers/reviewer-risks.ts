@@ -40,7 +40,7 @@ type RiskScope = Pick<Reviewed, 'date' | 'isPartial' | 'includesPath' | 'service
 
 type Description = Pick<
   ReviewerRisk,
-  'id' | 'number' | 'exposure' | 'origin' | 'what' | 'reason' | 'fix' | 'severity' | 'stakes' | 'items'
+  'id' | 'number' | 'exposure' | 'origin' | 'what' | 'reason' | 'fix' | 'severity' | 'stakes' | 'items' | 'guideline'
 >;
 
 /** An answer states neither. */
@@ -104,7 +104,8 @@ export function riskEvidence(risk: UnrankedRisk | ClosedRisk, item: string, revi
 }
 
 function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFile, reviewed: RiskScope): UnrankedRisk | ClosedRisk {
-  const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix, exposure } = entry;
+  const { id, title, item, severity, stakes = DEFAULT_HARM.stakes, reason, fix, exposure, guideline } = entry;
+  const items = item !== undefined && itemWithId(item) ? [item] : [];
   const state = outcomeState(entry, reviewed.date);
   const { stale, ...risk } = riskOf(entry, reviewed, {
     id,
@@ -116,7 +117,8 @@ function fromEntry(entry: RiskEntry, number: number | undefined, file: AnswersFi
     ...(fix !== undefined && { fix }),
     severity,
     stakes,
-    items: item !== undefined && itemWithId(item) ? [item] : [],
+    items,
+    ...(items.length === 0 && guideline !== undefined && { guideline }),
   });
   const clash = numberClash(entry, number, 'R', file.risks ?? [], file.retired?.risks);
   // A fix changes or removes the cited code.

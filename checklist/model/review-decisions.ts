@@ -13,7 +13,7 @@ export interface ReviewerRisk extends Assignment {
   readonly number?: number;
   /** An exposed secret or a missing access check. */
   readonly exposure?: boolean;
-  /** Of a risk without an item: the guideline of the place that it covers. */
+  /** Of a risk without an item: the guideline that it was recorded under, or that of the place that it covers. */
   readonly guideline?: number;
   /** An entry of `risks`, or the answer no to an item or to a hotspot. */
   readonly origin: 'risk' | 'item' | 'hotspot';

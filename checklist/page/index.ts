@@ -1,19 +1,18 @@
 import { withGuideline } from '../answers/item-of-place.ts';
 import type { GuidelineReview, Review } from '../model/review.ts';
-import type { Reviewed } from '../scope/reviewed.ts';
 import { risksAgainst } from '../sections/contradictions.ts';
 import { pageHides } from './hidden.ts';
 import { notesOf } from './notes.ts';
 import { openWorkOf } from './open-work.ts';
 import { problemsOf } from './problems.ts';
 import { progressOf } from './questions.ts';
-import { sinceMeeting } from './since-meeting.ts';
+import { sinceMeeting, type SinceScope } from './since-meeting.ts';
 
 /** Adds the parts of the checklist page that follow from the rest of the review. `listed` is that of the outcome's entry. */
 export function withPage(
   review: Review,
   listed: string | undefined,
-  reviewed: Pick<Reviewed, 'rulesAt' | 'allServices'> = { rulesAt: new Map(), allServices: [] },
+  reviewed: SinceScope = { rulesAt: new Map(), allServices: [], allPaths: [], system: {} },
 ): Review {
   const reviewerRisks = review.reviewerRisks?.map((risk) => withGuideline(risk, review));
   const page: Review = {

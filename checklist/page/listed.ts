@@ -108,6 +108,38 @@ export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
   ];
 }
 
+/** What a rule, a kind of hotspot or a kind of place lists in a file, in words that hold neither that file's path nor a line. */
+interface Worded {
+  readonly token: string;
+  readonly judge: string;
+  readonly path: string;
+  readonly words: string;
+}
+
+/** What `tracesIn` cannot follow to a renamed file: other places, what a check finds, and hotspots whose words name their file. */
+export function wordedIn(review: Review): readonly Worded[] {
+  const { guidelines, pageQuestions = [], workers = [] } = review;
+  const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
+  const known = new Set([...hotspots.map(({ fingerprint }) => fingerprint), ...workers.map(({ id }) => id)]);
+  const places = [
+    ...pageQuestions.flatMap((question) => question.places).filter(({ id }) => !known.has(id)),
+    ...workers.flatMap(({ id, kind, at, name, handler = '' }) => (id === undefined ? [] : { id, kind, at, text: `${name} ${handler}` })),
+    ...firstOfEach(hotspots, ({ fingerprint }) => fingerprint)
+      .filter(({ question, location }) => question.includes(location.path))
+      .map(({ fingerprint: id, source: kind, location: at, question: text }) => ({ id, kind, at, text })),
+  ];
+  return [
+    ...places.map(({ id, kind, at: { path }, text }) => ({ token: tokenOf(id), judge: `place ${kind}`, path, words: text })),
+    ...problemSites(review)
+      .filter(({ fingerprint }) => fingerprint === undefined)
+      .map((site) => ({ token: siteToken(site), judge: `place ${site.risk ?? ''}`, path: site.path, words: site.what ?? site.note })),
+  ].map((one) => ({ ...one, words: one.words.replaceAll(one.path, '').replace(/:\d+/g, '') }));
+}
+
+export function wordedTrace({ token, judge, path, words }: Worded): Trace {
+  return [token, tokenOf(judge, path), tokenOf(judge, words), token];
+}
+
 /** The sites that a rule left undecided, or to another rule. They are only counted, by rule and file. */
 export function undecidedIn({ guidelines }: Review): readonly Trace[] {
   const sites = guidelines
@@ -143,7 +175,7 @@ function listedIn(review: Review): Listed {
       ...acceptedOnce.map(siteToken),
       ...places.filter(({ state }) => state !== 'open').flatMap(placeTokens),
     ],
-    traces: [...tracesIn(review), ...undecidedIn(review)],
+    traces: [...tracesIn(review), ...undecidedIn(review), ...wordedIn(review).map(wordedTrace)],
   };
 }
 

@@ -33,10 +33,10 @@ type AnyEntry = HotspotAnswer &
   DependencyEntry &
   MeetingEntry &
   ImportEntry &
-  RatingEntry;
+  Omit<RatingEntry, 'guideline'>;
 
 /** The keys of an entry. A key that its section does not have is refused. */
-export type EntryValues = Partial<Omit<AnyEntry, 'id' | 'fingerprint' | 'guideline' | 'at'>>;
+export type EntryValues = Partial<Omit<AnyEntry, 'id' | 'fingerprint' | 'at'>>;
 
 export interface EntryEdit {
   /**

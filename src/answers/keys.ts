@@ -38,6 +38,7 @@ export const ENTRY_KEYS = {
     'number',
     'title',
     'item',
+    'guideline',
     'service',
     'severity',
     'stakes',

@@ -368,6 +368,7 @@ class AnswersReader {
     const alsoBy = this.#read.list(fields.get('alsoby')).join(', ');
     const exposure = this.#isTrue(fields, 'exposure');
     const rest = {
+      ...this.#guideline(fields.get('guideline')),
       ...this.#number(fields),
       ...this.#read.texts(fields, ['reason', 'fix', 'service']),
       ...(alsoBy && { alsoBy }),
@@ -378,6 +379,14 @@ class AnswersReader {
     const id = this.#read.text(fields.get('id')) ?? riskIdOf(title);
     this.#checkRiskId(id, entry);
     return { id, title, ...(item && { item }), severity, ...(stakes && { stakes }), ...(exposure && { exposure }), ...rest };
+  }
+
+  #guideline(field: Field | undefined): Pick<RiskEntry, 'guideline'> {
+    const text = this.#read.text(field);
+    if (text === undefined) return {};
+    if (/^(?:[1-9]|10)$/.test(text)) return { guideline: Number(text) };
+    this.#read.report(field, `\`guideline\` must be a number from 1 to 10, not '${text}'`);
+    return {};
   }
 
   #checkRiskId(id: string, field: Field): void {

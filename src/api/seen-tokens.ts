@@ -28,7 +28,12 @@ const SEEN: Schema = {
     cited: CITATIONS,
     sites: CITATIONS,
     part: { enum: SEEN_PARTS },
-    risk: { type: 'object', required: ['reason'], additionalProperties: false, properties: { reason: TEXT, item: TEXT } },
+    risk: {
+      type: 'object',
+      required: ['reason'],
+      additionalProperties: false,
+      properties: { reason: TEXT, item: TEXT, guideline: { type: 'integer' } },
+    },
   },
 };
 

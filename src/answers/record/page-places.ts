@@ -41,9 +41,12 @@ export const answerableCode = oncePerObject((review: Review): ReadonlyMap<string
     const ofWorkers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(workerLines) ?? [];
     return [subject.fingerprint, { ...subject, restsOn: [...also, ...ofWorkers] }];
   };
+  const members = new Set(askedPlaces(review).flatMap((place) => place.members ?? []));
+  const joinedWorkers = (review.workers ?? []).flatMap(({ id, kind, at }) => (id !== undefined && members.has(id) ? { id, kind, at } : []));
   // A hotspot replaces its place, whose `also` has the lines of the other members too.
   return new Map([
     ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), [...place.also, ...(place.lines ?? [])])),
+    ...joinedWorkers.map((worker) => answerable(subjectOfPlace(worker), [])),
     ...hotspots.map((one) => answerable(one, one.repeats ? [{ path: one.repeats.location.path, ...one.repeats.location.start }] : [])),
   ]);
 });
@@ -66,6 +69,8 @@ export function citeSupport(ids: readonly string[], review: Review, citations: C
 export interface RiskDefaults {
   readonly reason: string;
   readonly item?: string;
+  /** Where there is no item. */
+  readonly guideline?: number;
 }
 
 /** What a risk at this place says unless the team gives its own. It quotes no code, which could hold a secret. */
@@ -73,7 +78,10 @@ export function riskDefaults(id: string, review: Review): RiskDefaults {
   const question = askedPlaces(review).find(({ ids }) => ids.includes(id))?.question;
   if (question === undefined) return { reason: 'The team judged this code to be a risk.' };
   const item = itemOfPlace(id, question, review);
-  return { reason: `Raised by the question "${question.question}"`, ...(item && { item }) };
+  return {
+    reason: `Raised by the question "${question.question}"`,
+    ...(item === undefined ? { guideline: question.guideline } : { item }),
+  };
 }
 
 /** A renamed file or function changes fingerprints, which the review follows through the cited code. */

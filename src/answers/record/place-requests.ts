@@ -110,7 +110,7 @@ function coveringRisk({ section, ids }: Subject, title: string, entries: readonl
 }
 
 /** The risk takes the place of what it covers in the open work, so by default it ranks no lower. */
-function withDefaults(request: Request, defaults: RiskDefaults, covered: readonly CoveredProblem[]): Request {
+function withDefaults(request: Request, { guideline, ...defaults }: RiskDefaults, covered: readonly CoveredProblem[]): Request {
   const [worst] = covered;
   const severity = worst?.severity ?? 'medium';
   const notes = [
@@ -125,6 +125,7 @@ function withDefaults(request: Request, defaults: RiskDefaults, covered: readonl
     severity,
     ...(worst?.isAboutMoney && { stakes: 'money' }),
     ...defaults,
+    ...(guideline !== undefined && request.item === undefined && { guideline }),
     ...request,
     notes: [...(request.notes ?? []), ...notes],
   };

@@ -32,7 +32,10 @@ export function remainingRecords(review: Review): Review {
   );
   const shown = new Set(pageQuestions.flatMap(({ places }) => places.map((place) => entryShownAt(place, review))));
   const noted = new Set(pageQuestions.flatMap(({ places }) => places.flatMap(({ id, note }) => (note === undefined ? [] : id))));
-  const isShown = (answer: ReviewedHotspotAnswer): boolean => shown.has(answer) || (answer.stale === true && noted.has(answer.fingerprint));
+  const isLeftToRisk = ({ status, risk, problem, why }: ReviewedHotspotAnswer): boolean =>
+    status === 'orphaned' && risk !== undefined && (problem ?? why) === undefined;
+  const isShown = (answer: ReviewedHotspotAnswer): boolean =>
+    shown.has(answer) || isLeftToRisk(answer) || (answer.stale === true && noted.has(answer.fingerprint));
   return { ...review, triage, hotspotAnswers: (review.hotspotAnswers ?? []).filter((answer) => !isShown(answer)) };
 }
 
