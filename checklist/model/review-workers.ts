@@ -6,6 +6,8 @@ import type { BackgroundFact } from './review-tables.ts';
 export interface Worker {
   /** Its id as a place of `Review.pageQuestions`. */
   readonly id?: string;
+  /** The ids of the hotspots and workers that are about the same handler. On the page it joins the first with the same answer. */
+  readonly listedWith?: readonly string[];
   readonly kind: 'job' | 'consumer' | 'schedule' | 'workflow' | 'webhook' | 'poller';
   /** Its queue, topic, route or function. */
   readonly name: string;

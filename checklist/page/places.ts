@@ -17,6 +17,7 @@ export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | '
   readonly question?: QuestionId | undefined;
   /** It only names the code, so it gives way to another place of its question at that line. */
   readonly isBare?: boolean;
+  readonly listedWith?: Worker['listedWith'] | undefined;
   /** A hotspot is settled with the items, before the page is built. */
   readonly hotspot?: Settlement & Pick<ReviewedHotspot, 'cause'>;
 }
@@ -58,6 +59,7 @@ export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] 
     also: [],
     lines: workerLines(worker),
     isBare: true,
+    listedWith: worker.listedWith,
     question: worker.atMostOnce ? 'lost-work' : worker.platform === undefined ? undefined : 'runs-twice',
   }));
 }

@@ -55,7 +55,10 @@ function groupsOf(all: readonly AnsweredPlace[]): readonly PlaceGroup[] {
     });
 }
 
-/** A hotspot joins the row at its line, or else the hotspots of its cause or with its line and words, as long as they have the same answer. */
+/**
+ * A hotspot joins the row at its line, or else the hotspots of its cause or with its line and words. A worker joins another row of its
+ * handler. Places share a row only as long as they have the same answer.
+ */
 function joined(all: readonly AnsweredPlace[]): readonly QuestionPlace[] {
   const described = groupBy(
     all.filter(({ isBare }) => !isBare),
@@ -64,7 +67,11 @@ function joined(all: readonly AnsweredPlace[]): readonly QuestionPlace[] {
   const leaderOf = ({ id, at, text, hotspot }: AnsweredPlace): string =>
     hotspot ? (described.get(lineKey(at))?.find((other) => !other.hotspot)?.id ?? hotspot.cause ?? `${lineKey(at)} ${text}`) : id;
   const listed = all.filter(({ at, isBare }) => !isBare || !described.has(lineKey(at)));
-  const groups = groupBy(listed, (place) => [leaderOf(place), place.answer.status, place.answer.note].join('\n'));
+  const byId = new Map(listed.map((place) => [place.id, place]));
+  const answerKey = ({ answer }: AnsweredPlace): string => [answer.status, answer.note].join('\n');
+  const hostOf = (place: AnsweredPlace): AnsweredPlace =>
+    (place.listedWith ?? []).flatMap((id) => byId.get(id) ?? []).find((other) => answerKey(other) === answerKey(place)) ?? place;
+  const groups = groupBy(listed, (place) => `${leaderOf(hostOf(place))}\n${answerKey(place)}`);
   return [...groups.values()].map(([{ id, kind, text, at, also, lines, answer }, ...others]) => ({
     id,
     kind,

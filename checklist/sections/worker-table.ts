@@ -6,6 +6,7 @@ import { comparePlaces, compareText, lineKey, placeOf, siteKey } from '../model/
 import type { BackgroundFact, Worker } from '../model/review.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { backgroundRow, NOT_SEEN, seen } from './background-work.ts';
+import { sameHandlerFinder } from './same-handler.ts';
 import { driverOf, failureOf, retriesOf } from './worker-delivery.ts';
 import { findWorkers, isOwnWrite, isWithin, ownWork, sitesInWorker, type FoundWorker } from './worker-list.ts';
 import { guardsOf, harmOf, repeatsOf, worstWrite } from './worker-repeats.ts';
@@ -19,8 +20,10 @@ export function workerTable(reviewed: Reviewed, run?: ReviewRun): readonly Worke
     'start' in origin && run?.anchorOf?.(origin),
     consumers.map(({ topics, lambda }) => [topics, lambda?.name]),
   ];
-  return withPlaceIds(findWorkers(reviewed), identityOf)
-    .map((worker) => rowOf(worker, ownWork(worker), sites, run))
+  const workers = withPlaceIds(findWorkers(reviewed), identityOf);
+  const sameHandler = sameHandlerFinder(workers, sites.ownHotspots);
+  return workers
+    .map((worker) => ({ ...rowOf(worker, ownWork(worker), sites, run), listedWith: sameHandler(worker) }))
     .sort(
       (a, b) =>
         a.harm - b.harm ||
@@ -28,7 +31,7 @@ export function workerTable(reviewed: Reviewed, run?: ReviewRun): readonly Worke
         comparePlaces(a.row.at, b.row.at) ||
         compareText(a.row.name, b.row.name),
     )
-    .map(({ row }) => row);
+    .map(({ row, listedWith }) => ({ ...row, ...(listedWith.length > 0 && { listedWith }) }));
 }
 
 function sitesOf(reviewed: Reviewed) {
