@@ -220,7 +220,7 @@ describe('the HTML report', () => {
     const page = await open(await toHtml(withRows(review, 20), NO_SOURCES));
     expect(await page.locator('#tally-5').innerText()).toMatch(/\b20 hotspots$/);
     const colours = (selector: string): Promise<readonly string[]> =>
-      page.evaluate(`[...document.querySelectorAll('${selector}')].map((one) => getComputedStyle(one).color)`);
+      page.evaluate(`[...document.querySelectorAll('${selector}')].map((one) => getComputedStyle(one).getPropertyValue('--tone'))`);
     expect(await colours('.tile-legend .number')).toEqual(expect.arrayContaining([...(await colours('.tile .number'))]));
     expect(await page.locator('.tile-legend').innerText()).toMatch(/critical\s+high\s+medium\s+low/);
   });
