@@ -43,6 +43,8 @@ export interface Verifier {
   readonly call: string;
   readonly from?: string;
   readonly direct?: true;
+  /** Its result can make requests through the client. */
+  readonly keepsClient?: true;
 }
 
 /** A subscription's change other than its end, a payment's failure, or a message's status. */

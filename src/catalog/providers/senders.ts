@@ -18,8 +18,8 @@ export const senders: readonly Sender[] = [
     verifiers: [
       { call: 'webhooks.constructEvent' },
       { call: 'webhooks.constructEventAsync' },
-      { call: 'parseEventNotification' },
-      { call: 'parseEventNotificationAsync' },
+      { call: 'parseEventNotification', keepsClient: true },
+      { call: 'parseEventNotificationAsync', keepsClient: true },
     ],
     packages: ['stripe'],
     events: {

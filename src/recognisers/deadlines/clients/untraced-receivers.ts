@@ -52,7 +52,7 @@ const isConfinedValue = defineQuery(
 );
 
 /** Names are compared, so that a re-export hides no use. */
-function readsOf({ facts }: FileUnit, name: string): readonly ValueId[] {
+export function readsOf({ facts }: FileUnit, name: string): readonly ValueId[] {
   return facts.values.flatMap((value, id) =>
     (value.kind === 'import' && value.name === name) || (value.kind === 'member' && value.property === name) ? id : [],
   );
