@@ -283,6 +283,8 @@ export interface ServiceCode {
   readonly entries: readonly EntryReach[];
   /** Whether a file is its own, all of which it is taken to run. */
   readonly owns: (path: string) => boolean;
+  /** Importing a function is not enough: code that may run must use it, or call a member by a computed name. */
+  readonly needsUse?: true;
 }
 
 /** Where a file is deployed as a function. */

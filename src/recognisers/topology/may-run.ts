@@ -2,21 +2,32 @@
 import { remembering } from '../../base/memoise-by-key.ts';
 import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { search } from '../../link/dataflow/index.ts';
-import { append, contains, type FileUnit, type FunctionFacts, type Span } from '../../link/ir/index.ts';
+import {
+  append,
+  contains,
+  usesOfValue,
+  type FileUnit,
+  type FunctionFacts,
+  type Span,
+  type Use,
+  type ValueId,
+} from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
 import { containingObjectOf, type Program } from '../../link/values/index.ts';
+import { isAssignedToMember } from '../deadlines/index.ts';
 import type { ServiceCode } from './facts.ts';
 
 /** Returns the test for one service. */
-export function mayRunTest(program: Program, { files, entries, unserved, owns }: ServiceCode): (fn: FunctionRef) => boolean {
+export function mayRunTest(program: Program, { files, entries, unserved, owns, needsUse }: ServiceCode): (fn: FunctionRef) => boolean {
   const units = [...files].flatMap((path) => program.unit(path) ?? []);
   const answers = new Map<FunctionFacts | undefined, boolean>();
   let served: ReadonlySet<Span> | undefined;
   let mentioning: ReadonlyMap<string, readonly FileUnit[]> | undefined;
   const mentionsOf = remembering((name: string) => {
     mentioning ??= unitsByMention(units);
-    return (mentioning.get(name) ?? []).flatMap((unit) => functionsMentioning(unit, name));
+    return (mentioning.get(name) ?? []).flatMap((unit) => functionsMentioning(unit, name, needsUse === true));
   });
+  const dispatchers = needsUse ? units.flatMap(functionsCallingByKey) : [];
 
   function isRoot(fn: FunctionRef): boolean {
     const facts = factsOf(fn);
@@ -38,7 +49,7 @@ export function mayRunTest(program: Program, { files, entries, unserved, owns }:
     const mayRunUnnamed = escapes(fn.unit, facts) || (callers.length === 0 && mayBeHook(fn.unit, facts));
     if (mayRunUnnamed && !isUnservedHandler(fn.unit, facts)) return [{ unit: fn.unit, function: facts.parent ?? 0 }];
     const mentions = namesOf(fn.unit, facts).flatMap((name) => mentionsOf(name));
-    return [...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf), ...mentions];
+    return [...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf), ...mentions, ...dispatchers];
   }
 
   return (start) => {
@@ -81,19 +92,47 @@ function unitsByMention(units: readonly FileUnit[]): ReadonlyMap<string, readonl
   return index;
 }
 
-function functionsMentioning(unit: FileUnit, name: string): readonly FunctionRef[] {
-  return (mentionsIn(unit).get(name) ?? []).map((span) => ({
-    unit,
-    function: unit.facts.functions.findLast((fn) => contains(fn.span, span))?.id ?? 0,
-  }));
+function functionsMentioning(unit: FileUnit, name: string, needsUse: boolean): readonly FunctionRef[] {
+  return (mentionsIn(unit).get(name) ?? []).flatMap((id) =>
+    needsUse && isPlainImport(unit, id)
+      ? usesOfValue(unit, id).map((use) => functionUsing(unit, use))
+      : functionAround(unit, unit.value(id)?.span),
+  );
+}
+
+/** The index of uses has all that the file does with it: it is not exported again or stored in a member. */
+function isPlainImport(unit: FileUnit, id: ValueId): boolean {
+  const { exports, classes } = unit.facts;
+  const isKept =
+    exports.some((one) => 'value' in one && one.value === id) ||
+    classes.some(({ fields }) => fields.some(({ initialiser }) => initialiser === id)) ||
+    isAssignedToMember(unit, id);
+  return unit.value(id)?.kind === 'import' && !isKept;
+}
+
+function functionUsing(unit: FileUnit, use: Use): FunctionRef {
+  if ('function' in use) return { unit, function: use.function };
+  return functionAround(unit, 'call' in use ? use.call.span : unit.value(use.by)?.span);
+}
+
+/** `handlers[job.name](job)` may run any function. */
+function functionsCallingByKey(unit: FileUnit): readonly FunctionRef[] {
+  return unit.facts.calls.flatMap((call) => {
+    const callee = unit.callee(call);
+    return callee?.kind === 'member' && typeof callee.property !== 'string' ? functionAround(unit, call.span) : [];
+  });
+}
+
+function functionAround(unit: FileUnit, span: Span | undefined): FunctionRef {
+  return { unit, function: unit.facts.functions.findLast((fn) => span !== undefined && contains(fn.span, span))?.id ?? 0 };
 }
 
 /** Where the file imports each name, or reads a member of that name. */
-const mentionsIn = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<string, readonly Span[]> => {
-  const index = new Map<string, Span[]>();
-  for (const value of facts.values.filter((one) => one.kind === 'import' || one.kind === 'member')) {
-    const name = value.kind === 'import' ? value.name : value.property;
-    if (typeof name === 'string') append(index, name, value.span);
+const mentionsIn = defineLocalQuery(({ facts }: FileUnit): ReadonlyMap<string, readonly ValueId[]> => {
+  const index = new Map<string, ValueId[]>();
+  for (const [id, value] of facts.values.entries()) {
+    const name = value.kind === 'import' ? value.name : value.kind === 'member' ? value.property : undefined;
+    if (typeof name === 'string') append(index, name, id);
   }
   return index;
 });
