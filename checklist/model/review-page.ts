@@ -158,6 +158,8 @@ export interface PageDependency {
   readonly awaitedBy?: readonly { readonly service: string; readonly entryPoints: readonly number[] }[];
   /** Replaces their count where tracing was incomplete or other services wait too: `not traced`, `3 entry points, reached from web`. */
   readonly awaitedByText?: string;
+  /** The cells that say only that something is unknown, and why. The page shows a mark for each. Never empty. */
+  readonly unknownCells?: readonly ('timeout' | 'retries' | 'awaitedBy')[];
   /** It is a package whose calls were not followed. */
   readonly isPackage?: true;
 }

@@ -25,6 +25,18 @@ const BACKOFF: Readonly<Record<Retry['backoff'], string>> = {
 const JITTER: Readonly<Record<Retry['jitter'], string>> = { yes: 'jitter', no: 'no jitter', unknown: 'unknown jitter' };
 const UNLESS_URL = 'no timeout unless its URL sets one';
 
+interface Cell {
+  readonly text: string;
+  /** It says nothing else. */
+  readonly isUnknown: boolean;
+}
+
+/** A row whose cells have yet to be put into words and marks. */
+type Row = Omit<PageDependency, 'timeout' | 'retries'> & { readonly timeout: Cell };
+
+const stated = (text: string): Cell => ({ text, isUnknown: false });
+const unknown = (text: string): Cell => ({ text, isUnknown: true });
+
 /** The one list of dependencies, for the table, the map and the page's sentences. */
 export function pageDependencies(reviewed: Reviewed): readonly PageDependency[] {
   const { system } = reviewed;
@@ -52,14 +64,26 @@ export function peerRows(reviewed: Reviewed): readonly PageDependency[] {
   const reported = new Set(findings.map(({ location }) => siteKey(location)));
   return peers.map((uses): PageDependency => {
     const [first, ...others] = uses.filter(({ dependency }) => !isOnlyProbed(dependency));
-    const whole = rowOf(uses, `retries ${ONLY_PROBE}`);
+    const whole = rowOf(uses);
     const { users = [], awaitedBy = [] } = whole;
-    const cells = first
-      ? rowOf([first, ...others], retryCell([first, ...others], untraced, reported))
-      : { ...whole, timeout: `timeout ${ONLY_PROBE}: ${whole.timeout}` };
+    const probed = { ...whole.timeout, text: `timeout ${ONLY_PROBE}: ${whole.timeout.text}` };
+    const { name, timeout, ...rest } = first ? rowOf([first, ...others]) : { ...whole, timeout: probed };
+    const retries = first ? retryCell([first, ...others], untraced, reported) : unknown(`retries ${ONLY_PROBE}`);
     const own = uses.map(({ dependency }) => dependency);
-    const text = awaitedByText(own, edges, system.hops, users.flatMap(({ entryPoints = [] }) => entryPoints).length);
-    return { ...cells, users, awaitedBy, ...(text !== undefined && { awaitedByText: text }) };
+    const waiting = users.flatMap(({ entryPoints = [] }) => entryPoints).length;
+    const text = awaitedByText(own, edges, system.hops, waiting);
+    const isUnknown = { timeout: timeout.isUnknown, retries: retries.isUnknown, awaitedBy: waiting === 0 && text !== undefined };
+    const unknownCells = (['timeout', 'retries', 'awaitedBy'] as const).filter((cell) => isUnknown[cell]);
+    return {
+      name,
+      timeout: timeout.text,
+      retries: retries.text,
+      ...rest,
+      users,
+      awaitedBy,
+      ...(text !== undefined && { awaitedByText: text }),
+      ...(unknownCells.length > 0 && { unknownCells }),
+    };
   });
 }
 
@@ -71,7 +95,7 @@ function isUnusedTarget({ dependency, deadlines, untraced }: TracedDependency): 
   return dependency.peer.isUnresolved === true && untraced.length === 0 && deadlines.length > 0 && deadlines.every(isInUnusedCode);
 }
 
-function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries: string): PageDependency {
+function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]]): Row {
   const all = [...new Set(uses.flatMap((use) => use.deadlines))];
   const used = all.filter((site) => !isInUnusedCode(site));
   const deadlines = used.length > 0 || uses.some((use) => use.untraced.length > 0) ? used : all;
@@ -90,15 +114,15 @@ function rowOf(uses: readonly [TracedDependency, ...TracedDependency[]], retries
   const byClient = clientsThatDiffer(untimed ? known : judged);
   const rest = byClient === undefined || untimed ? reason : unplaced[0];
   const timeout = [byClient ?? values, rest].filter(Boolean).join('; elsewhere ');
+  const isUnknown = known.length === 0 && open.every(saysOnlyUnknown) && !unplaced.includes(UNLESS_URL);
   const [{ row, dependency }] = uses;
   const breakers = uses.flatMap(
     ({ dependency: { breaker, service } }) => breaker.text?.concat(uses.length > 1 ? ` in ${service.name}` : '') ?? [],
   );
   return {
     name: row.peer,
-    timeout: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`,
+    timeout: { text: timeout || `timeout unknown: no ${uses.some((use) => use.row.calls > 0) ? 'client' : 'call'} traced`, isUnknown },
     ...(untimed && { lacksTimeout: true }),
-    retries,
     ...(breakers.length > 0 && { breaker: cellOf(breakers) }),
     // Where the calls differ, the first one may have a timeout.
     at: untimed && (!isAllUntimed || reason !== undefined) ? placeOf(untimed.location) : (row.at[0] ?? placeOf(dependency.at)),
@@ -146,6 +170,12 @@ function clientsThatDiffer(sites: readonly DeadlineSite[]): string | undefined {
   return `by client: ${cellOf(phrases)}`;
 }
 
+/** False where `timeoutText` tells the reader where the timeout is decided, or that the code is unused. */
+function saysOnlyUnknown(site: DeadlineSite): boolean {
+  const { deadline } = site;
+  return deadline.kind === 'unknown' && deadline.open !== 'url' && deadline.elsewhere !== true && !isInUnusedCode(site);
+}
+
 function timeoutText(site: DeadlineSite): readonly string[] {
   const { deadline } = site;
   if (deadline.kind === 'none') return [deadline.onSomePaths ? 'no timeout on some calls' : 'no timeout'];
@@ -160,7 +190,7 @@ function timeoutText(site: DeadlineSite): readonly string[] {
 }
 
 /** One phrase for each layer that retries. `untraced` has the retries whose call is not known, and `reported` the sites of findings. */
-function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryConstruct[], reported: ReadonlySet<string>): string {
+function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryConstruct[], reported: ReadonlySet<string>): Cell {
   const rows = uses.map(({ row }) => row);
   const paths = new Set(uses.flatMap(({ dependency }) => dependency.calls.map(({ origin }) => origin.path)));
   const nearby = untraced.filter(({ location }) => paths.has(location.path));
@@ -173,14 +203,14 @@ function retryCell(uses: readonly TracedDependency[], untraced: readonly RetryCo
     ...codeLayer(own, faulty, own.length > 0 && uses.some(hasSingleCall) ? 'your code retries some calls' : 'your code retries'),
     ...(mesh.length > 0 ? [`the mesh retries (${either(mesh)} attempts)`] : []),
   ];
-  if (layers.length > 0) return layers.join('; ');
-  if (nearby.length > 0) return SEE_RETRIES;
-  if (rows.every(({ calls }) => calls === 0)) return 'retries unknown: no call traced';
+  if (layers.length > 0) return stated(layers.join('; '));
+  if (nearby.length > 0) return stated(SEE_RETRIES);
+  if (rows.every(({ calls }) => calls === 0)) return unknown('retries unknown: no call traced');
   const isLost = ({ dependency: edge }: TracedDependency): boolean =>
     edge.calls.some((call) => call.hasUnknownRetries ?? call.untraced) ||
     (untraced.some((retry) => wrapsCalls(retry) && edge.service.files.has(retry.location.path)) &&
       callsMade(edge).some((call) => isUnreached(call, edge)));
-  return uses.some(isLost) ? 'retries not traced' : 'no retry seen';
+  return uses.some(isLost) ? unknown('retries not traced') : stated('no retry seen');
 }
 
 const wrapsCalls = ({ form }: RetryConstruct): boolean => form !== 'option' && form !== 'reconnect';

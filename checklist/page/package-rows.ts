@@ -26,12 +26,14 @@ export function packageRows(reviewed: Reviewed): readonly PageDependency[] {
         system.services,
       ),
   );
+  const isNearRetry = (own: readonly Use[]): boolean => own.some(({ at }) => mayRetry.has(at.path));
   return packages.map(([name, own]) => ({
     name,
     isPackage: true,
     timeout: 'timeout unknown: package not followed',
-    retries: own.some(({ at }) => mayRetry.has(at.path)) ? SEE_RETRIES : 'retries unknown: package not followed',
+    retries: isNearRetry(own) ? SEE_RETRIES : 'retries unknown: package not followed',
     awaitedByText: 'not traced',
+    unknownCells: isNearRetry(own) ? ['timeout', 'awaitedBy'] : ['timeout', 'retries', 'awaitedBy'],
     at: own[0].at,
     users: system.services.filter(({ files }) => own.some(({ at }) => files.has(at.path))).map((service) => ({ service: service.name })),
   }));

@@ -99,11 +99,6 @@ export function serviceMap(review: Review): ServiceMap {
   }
 }
 
-/** Code that was not traced to a service may still run in one. */
-export function serviceLabel(name: string, services: readonly Service[]): string {
-  return services.some((one) => one.name === name && one.kind === 'unassigned') ? '(service not traced)' : name;
-}
-
 /** The far end of an edge. A service may use only some members of a group. */
 export function peersOfEdge({ peer, dependencies }: MapEdge): string {
   const names = [...new Set(dependencies.map((dependency) => dependency.peer))];
@@ -116,12 +111,14 @@ function blastRadius({ failsWith }: ServiceDependency): number {
   return failsWith.reduce((sum, { entryPoints }) => sum + entryPoints.length, 0);
 }
 
-/** Code that no service reaches is drawn only with the peers that no service has, and that the table lists for it. */
-function worthDrawing({ serviceDependencies = [], services = [], pageDependencies }: Review): readonly ServiceDependency[] {
-  const unreached = services.find(({ kind }) => kind === 'unassigned')?.name;
-  const used = new Set(serviceDependencies.filter(({ service }) => service !== unreached).map(({ peer }) => peer));
-  const hasOwnRows = pageDependencies?.some(({ users = [] }) => users.length === 1 && users[0]?.service === unreached) ?? true;
-  return serviceDependencies.filter(({ service, peer }) => service !== unreached || (hasOwnRows && !used.has(peer)));
+/** Code that was not traced to a service has no box and no arrow. Its peers keep their rows in the table. */
+function worthDrawing({ serviceDependencies = [], services = [] }: Review): readonly ServiceDependency[] {
+  return serviceDependencies.filter(({ service, peer }) => isDrawn(service, services) && isDrawn(peer, services));
+}
+
+/** False for the name that collects the code of no service. */
+export function isDrawn(name: string, services: readonly Service[]): boolean {
+  return !services.some((one) => one.name === name && one.kind === 'unassigned');
 }
 
 /** The heaviest first. */
@@ -131,7 +128,7 @@ function membersOf(dependencies: readonly ServiceDependency[], declared: readonl
     const { service, peer, peerServer } = dependency;
     const weight = 1 + blastRadius(dependency);
     return [
-      { label: serviceLabel(service, declared), names: [service], kind: 'service', weight },
+      { label: service, names: [service], kind: 'service', weight },
       { ...serverOf(onServer.get(peerServer ?? peer) ?? [dependency]), weight },
     ];
   });

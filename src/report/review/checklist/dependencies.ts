@@ -1,18 +1,33 @@
 /** The tables of dependencies, retries and locks. */
-import type { PageTable, Review } from '../../../../checklist/index.ts';
+import type { PageDependency, PageTable, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import type { Markup } from '../markup.ts';
 import { withCodeSpans } from '../prose.ts';
+import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../unknown-cell.ts';
 
 const HEAD = ['Dependency', 'Timeout', 'Retries', 'For example'];
 
 export function dependencyBlocks({ pageDependencies = [] }: Review, visible: number, markup: Markup): readonly string[] {
-  const { text, strong, place, grid, fold } = markup;
-  const rows = pageDependencies.map(({ name, timeout, lacksTimeout, retries, breaker, at }) => ({
-    cells: [text(name), lacksTimeout ? strong(timeout) : text(timeout), text(breaker ? `${retries}; ${breaker}` : retries), place(at)],
+  const { text, strong, muted, place, grid, fold, paragraph, isPlain } = markup;
+  const cell = (row: PageDependency, name: 'timeout' | 'retries'): string =>
+    isUnknown(row, name) ? muted(isPlain ? `${name} ${UNKNOWN_MARK}` : UNKNOWN_MARK) : text(row[name]);
+  const rows = pageDependencies.map((row) => ({
+    cells: [
+      text(row.name),
+      row.lacksTimeout ? strong(row.timeout) : cell(row, 'timeout'),
+      cell(row, 'retries') + (row.breaker ? text(`; ${row.breaker}`) : ''),
+      place(row.at),
+    ],
   }));
   const rest = rows.slice(visible);
-  return [grid(HEAD, rows.slice(0, visible)), rest.length > 0 ? fold(`${rest.length} more`, grid(HEAD, rest)) : ''];
+  // A terminal does not print the folded rows.
+  const printed = isPlain ? pageDependencies.slice(0, visible) : pageDependencies;
+  const hasMark = printed.some((row) => isUnknown(row, 'timeout') || isUnknown(row, 'retries'));
+  return [
+    grid(HEAD, rows.slice(0, visible)),
+    rest.length > 0 ? fold(`${rest.length} more`, grid(HEAD, rest)) : '',
+    hasMark ? paragraph(muted(`${UNKNOWN_MARK} ${UNKNOWN_LEGEND}`)) : '',
+  ];
 }
 
 /** The chain stays open: it is short, and a terminal cannot unfold it. */

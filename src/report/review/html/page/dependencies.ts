@@ -5,7 +5,8 @@ import { count } from '../../../markdown-text.ts';
 import { dependencyCells, DEPENDENCY_COLUMNS, hasConclusion } from '../../conclusion.ts';
 import { filledTable } from '../../markup.ts';
 import { firstOf, PLATFORMS } from '../../phrases.ts';
-import { serviceLabel } from '../../service-map.ts';
+import { isDrawn } from '../../service-map.ts';
+import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../../unknown-cell.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import { arrowPath } from './arrow.ts';
 import type { PageContext } from './context.ts';
@@ -27,7 +28,7 @@ type Caller = readonly string[];
 export function dependencySection(context: PageContext): Html {
   const { review, markup } = context;
   const rows = review.pageDependencies ?? [];
-  const users = rows.flatMap((row) => row.users ?? []);
+  const users = drawnUsers(rows, context);
   const legend = [['call', 'call'], ...STYLES.filter(([style]) => users.some((user) => user[style]))].map(([style, label]) =>
     h('span', { class: `legend ${style}` }, label),
   );
@@ -42,8 +43,14 @@ export function dependencySection(context: PageContext): Html {
     rows.length > 0
       ? h('div', { class: 'card' }, firstRows(figures, 1, `${rows.length - ROWS_PER_FIGURE} more`))
       : h('p', { class: 'card pointer' }, 'No dependency was recognised.'),
+    rows.some(({ unknownCells }) => unknownCells) &&
+      h('p', { class: 'unknown-legend' }, h('span', { class: 'unknown-mark' }, UNKNOWN_MARK), ' ', UNKNOWN_LEGEND),
     named.length > 0 && h('div', { class: 'card' }, trusted(filledTable(markup, DEPENDENCY_COLUMNS, named))),
   );
+}
+
+function drawnUsers(rows: readonly PageDependency[], { review: { services = [] } }: PageContext): readonly DependencyUser[] {
+  return rows.flatMap(({ users = [] }) => users).filter(({ service }) => isDrawn(service, services));
 }
 
 const usersIn = (caller: Caller, { users = [] }: PageDependency): readonly DependencyUser[] =>
@@ -62,15 +69,14 @@ function towards<Item, Other>(
   return items.toSorted((a, b) => middle(a) - middle(b));
 }
 
-function callersOf(rows: readonly PageDependency[]): readonly Caller[] {
-  const users = rows.flatMap((row) => row.users ?? []);
+function callersOf(users: readonly DependencyUser[]): readonly Caller[] {
   const busiest = [...groupBy(users, ({ service }) => service)].sort(([, a], [, b]) => b.length - a.length).map(([name]) => [name]);
   return busiest.length > MAX_CALLERS ? [...busiest.slice(0, MAX_CALLERS - 1), busiest.slice(MAX_CALLERS - 1).flat()] : busiest;
 }
 
 /** Without the script, the boxes of each side share its height equally, so the ends of the arrows are known. */
 function figure(given: readonly PageDependency[], context: PageContext): Html {
-  const callers = towards(callersOf(given), given, (caller, row) => usersIn(caller, row).length > 0);
+  const callers = towards(callersOf(drawnUsers(given, context)), given, (caller, row) => usersIn(caller, row).length > 0);
   const rows = towards(given, callers, (row, caller) => usersIn(caller, row).length > 0);
   const arrows = callers.map((caller, from) =>
     rows.map((row, to) => {
@@ -95,17 +101,14 @@ function figure(given: readonly PageDependency[], context: PageContext): Html {
 }
 
 function callerText(names: Caller, services: readonly Service[]): Child {
-  const labels = names.map((name) => serviceLabel(name, services));
-  if (names.length > 1) return [h('strong', {}, `${names.length} more services`), h('small', {}, firstOf(labels, 3))];
+  if (names.length > 1) return [h('strong', {}, `${names.length} more services`), h('small', {}, firstOf(names, 3))];
   const { kind, platform, replicas } = services.find(({ name }) => names.includes(name)) ?? {};
-  const role = platform === undefined ? kind !== 'unknown' && kind !== 'unassigned' && kind : PLATFORMS[platform];
-  return [
-    h('strong', {}, labels),
-    h('small', {}, [role, replicas !== undefined && count(replicas, 'replica')].filter(Boolean).join(' · ')),
-  ];
+  const role = platform === undefined ? kind !== 'unknown' && kind : PLATFORMS[platform];
+  return [h('strong', {}, names), h('small', {}, [role, replicas !== undefined && count(replicas, 'replica')].filter(Boolean).join(' · '))];
 }
 
-function tableRow(row: PageDependency, index: number, { review: { services = [] }, markup }: PageContext): Html {
+function tableRow(row: PageDependency, index: number, context: PageContext): Html {
+  const { services = [] } = context.review;
   const { name, at, timeout, retries, lacksTimeout, users = [] } = row;
   const entryPoints = users.flatMap(({ service, entryPoints: indexes = [] }) => {
     const all = services.find((one) => one.name === service)?.entryPoints ?? [];
@@ -113,14 +116,19 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
   });
   const listed = entryPoints.slice(0, MAX_ENTRY_POINTS).map((entry) => h('li', {}, entry));
   const rest = entryPoints.length > listed.length && h('li', {}, `${entryPoints.length - listed.length} more in the JSON review`);
-  const usedBy = users.map(({ service }) => serviceLabel(service, services)).join(', ');
+  const drawn = drawnUsers([row], context).map(({ service }) => service);
+  const usedBy =
+    drawn.length > 0
+      ? h('small', { class: 'used-by' }, `Used by ${drawn.join(', ')}`)
+      : users.length > 0 && h('small', {}, 'Not traced to a service');
+  const awaitedBy = row.awaitedByText ?? 'no route or job seen to wait';
   const cell = (...content: readonly Child[]): Html => h('div', { role: 'cell' }, content);
   return h(
     'div',
-    { role: 'row', class: 'peer', 'data-to': users.length > 0 && index },
-    cell(h('strong', {}, name), trusted(markup.place(at)), usedBy && h('small', { class: 'used-by' }, `Used by ${usedBy}`)),
-    cell(lacksTimeout ? h('strong', { class: 'cross' }, timeout) : timeout),
-    cell(retries, row.breaker && `; ${row.breaker}`),
+    { role: 'row', class: 'peer', 'data-to': drawn.length > 0 && index },
+    cell(h('strong', {}, name), trusted(context.markup.place(at)), usedBy),
+    cell(lacksTimeout ? h('strong', { class: 'cross' }, timeout) : isUnknown(row, 'timeout') ? unknownMark(timeout) : timeout),
+    cell(isUnknown(row, 'retries') ? unknownMark(retries) : retries, row.breaker && `; ${row.breaker}`),
     cell(
       entryPoints.length > 0
         ? h(
@@ -129,7 +137,17 @@ function tableRow(row: PageDependency, index: number, { review: { services = [] 
             h('summary', {}, row.awaitedByText ?? count(entryPoints.length, 'entry point')),
             h('ul', { class: 'card', tabindex: 0 }, listed, rest),
           )
-        : h('small', {}, row.awaitedByText ?? 'no route or job seen to wait'),
+        : isUnknown(row, 'awaitedBy')
+          ? unknownMark(`waiting entry points unknown: ${awaitedBy}`)
+          : h('small', {}, awaitedBy),
     ),
   );
+}
+
+/** A screen reader gets the words instead of the mark, and so does a phone, which shows no column titles. */
+function unknownMark(words: string): Child {
+  return [
+    h('span', { class: 'unknown-mark', title: words, 'aria-hidden': 'true' }, UNKNOWN_MARK),
+    h('span', { class: 'unknown-words' }, words),
+  ];
 }

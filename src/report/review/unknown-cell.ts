@@ -1,0 +1,9 @@
+/** How the table of dependencies shows a cell that says only that something is unknown. */
+import type { PageDependency } from '../../../checklist/index.ts';
+
+export type DependencyCell = NonNullable<PageDependency['unknownCells']>[number];
+
+export const UNKNOWN_MARK = '?';
+export const UNKNOWN_LEGEND = 'Unknown: the analysis could not trace it. That does not mean that there is none.';
+
+export const isUnknown = ({ unknownCells = [] }: PageDependency, cell: DependencyCell): boolean => unknownCells.includes(cell);
