@@ -274,7 +274,8 @@ describe('the list of dependencies', () => {
     expect(Object.keys(rowsOf(review)).sort()).toEqual(isListed ? ['faker.io', 'ledgerly', 'rates.io'] : ['rates.io']);
     expect(review.serviceDependencies?.map(({ peer }) => peer)).toContain('faker.io');
     const page = await pageOf(files);
-    expect(page.includes('(["faker.io"])')).toBe(isListed);
+    expect(page.includes('| faker.io ')).toBe(isListed);
+    expect(page.includes('(["faker.io"])')).toBe(load !== '');
     expect(page.includes('**Not followed:** calls through `ledgerly`')).toBe(isListed);
   });
 });

@@ -29,7 +29,9 @@ it('tells a lost trace from a call that nothing awaits', async () => {
     'partly.io': { awaitedByText: 'at least 1 entry point' },
     'whole.io': { awaitedByText: 'complete' },
   });
-  expect((await fallacies(scratch({ '.git/': '', ...files }), 'review', '--format', 'html')).stdout).toContain('<small>not traced</small>');
+  expect((await fallacies(scratch({ '.git/': '', ...files }), 'review', '--format', 'html')).stdout).toContain(
+    '>waiting entry points unknown: not traced<',
+  );
 });
 
 it('lets no health probe speak for a peer', async () => {
