@@ -128,11 +128,11 @@ describe('the map and its table', () => {
     expect(markdown).toMatch(/stock\.acme\.dev +\| \*\*no timeout\*\* +\| no retry seen/);
     expect(summary).toContain('timeout ? · retries ?');
     expect(html).toMatch(/aria-hidden="true">\?<\/span><span class="unknown-words">timeout unknown/);
-    for (const page of [markdown, html, summary]) expect(page).toContain('Unknown: the analysis could not trace it.');
+    for (const page of [markdown, html, summary]) expect(page).toContain('means unknown: it could not be traced');
   });
 
   it('have no legend without a mark', async () => {
     const files = server('shop', route('/a', "fetch('https://stock.acme.dev/')"));
-    for (const format of ['md', 'html']) expect(await printed(files, format)).not.toContain('could not trace it');
+    for (const format of ['md', 'html']) expect(await printed(files, format)).not.toContain('means unknown');
   });
 });

@@ -32,6 +32,7 @@ export function dependencySection(context: PageContext): Html {
   const legend = [['call', 'call'], ...STYLES.filter(([style]) => users.some((user) => user[style]))].map(([style, label]) =>
     h('span', { class: `legend ${style}` }, label),
   );
+  const mark = h('span', { class: 'unknown-legend' }, h('span', { class: 'unknown-mark' }, UNKNOWN_MARK), ' ', UNKNOWN_LEGEND);
   const figures = Array.from({ length: Math.ceil(rows.length / ROWS_PER_FIGURE) }, (_, index) =>
     figure(rows.slice(index * ROWS_PER_FIGURE, (index + 1) * ROWS_PER_FIGURE), context),
   );
@@ -39,12 +40,10 @@ export function dependencySection(context: PageContext): Html {
   return h(
     'section',
     { id: 'services' },
-    sectionHead('Dependencies', users.length > 0 && legend),
+    sectionHead('Dependencies', [users.length > 0 && legend, rows.some(({ unknownCells }) => unknownCells) && mark]),
     rows.length > 0
       ? h('div', { class: 'card' }, firstRows(figures, 1, `${rows.length - ROWS_PER_FIGURE} more`))
       : h('p', { class: 'card pointer' }, 'No dependency was recognised.'),
-    rows.some(({ unknownCells }) => unknownCells) &&
-      h('p', { class: 'unknown-legend' }, h('span', { class: 'unknown-mark' }, UNKNOWN_MARK), ' ', UNKNOWN_LEGEND),
     named.length > 0 && h('div', { class: 'card' }, trusted(filledTable(markup, DEPENDENCY_COLUMNS, named))),
   );
 }
