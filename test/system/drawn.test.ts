@@ -128,7 +128,7 @@ describe('the map and its table', () => {
     expect(markdown).toMatch(/stock\.acme\.dev +\| \*\*no timeout\*\* +\| no retry seen/);
     expect(summary).toContain('timeout ? · retries ?');
     expect(html).toMatch(/aria-hidden="true">\?<\/span><span class="unknown-words">timeout unknown/);
-    for (const page of [markdown, html, summary]) expect(page).toContain('means unknown: it could not be traced');
+    for (const page of [markdown, html, summary]) expect(page).toContain('means unknown, not none');
   });
 
   it('have no legend without a mark', async () => {

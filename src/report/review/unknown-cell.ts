@@ -4,6 +4,6 @@ import type { PageDependency } from '../../../checklist/index.ts';
 export type DependencyCell = NonNullable<PageDependency['unknownCells']>[number];
 
 export const UNKNOWN_MARK = '?';
-export const UNKNOWN_LEGEND = 'means unknown: it could not be traced, but may exist';
+export const UNKNOWN_LEGEND = 'means unknown, not none';
 
 export const isUnknown = ({ unknownCells = [] }: PageDependency, cell: DependencyCell): boolean => unknownCells.includes(cell);
