@@ -14,7 +14,7 @@ export function entriesToConfirm(written: AnswersFile, { system, allServices }: 
     const service = findService(name, allServices);
     if (service?.analysed !== true) return [];
     const parts = allServices.filter((other) => other.splitFrom === service.name && !hasEntries(other));
-    const isRenamed = name !== service.name;
+    const isRenamed = name !== service.name && name !== service.plainName;
     if (!(isRenamed || parts.length > 0) || ![service, ...parts].some((one) => system.services.includes(one))) return [];
     const changes = [
       ...(isRenamed ? [`${name} is now called ${service.name}.`] : []),

@@ -52,6 +52,8 @@ export interface DeployedService {
   readonly name: string;
   /** Other names that select it, such as the one that its manifests alone would give it. */
   readonly aliases?: readonly string[] | undefined;
+  /** The alias that would be its name if it had no twin. */
+  readonly plainName?: string | undefined;
   /** The names of its copies in development setups. They select it, but an answer about a copy says nothing of production. */
   readonly copies?: readonly string[] | undefined;
   /** Several services can share a directory and differ in their entries. */

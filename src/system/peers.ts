@@ -62,7 +62,7 @@ export function peerOf(call: PeerCall, written: Endpoint, known: Known): Peer {
 function namesPeer({ host = '', isStandIn }: Endpoint, { services, stores }: Known): boolean {
   if (isStandIn !== true) return !PLACEHOLDER.test(host);
   return (
-    services.some(({ name, hosts }) => name === host || hosts.includes(host)) ||
+    services.some(({ name, plainName, hosts }) => name === host || plainName === host || hosts.includes(host)) ||
     stores.some(({ workload }) => workload.hosts.includes(host))
   );
 }
@@ -127,7 +127,10 @@ function addressedPeer(protocol: string, { host, port, variable, setting, altern
     const configured = setting === undefined ? variable && `$${variable}` : `${setting} (setting)`;
     return { name: configured ?? `${protocol} (unresolved)`, kind: 'unknown', ...(configured === undefined && { isUnresolved: true }) };
   }
-  const service = services.find(({ hosts }) => hosts.includes(host)) ?? services.find(({ name }) => name.toLowerCase() === host);
+  const service =
+    services.find(({ hosts }) => hosts.includes(host)) ??
+    services.find(({ name }) => name.toLowerCase() === host) ??
+    services.find(({ plainName }) => plainName?.toLowerCase() === host);
   if (service !== undefined) return { name: service.name, kind: 'service', host };
   if (isLoopback(host) && port !== undefined) return { name: `${host}:${port}`, kind: 'unknown', host };
   const inCluster = /^([^.]+)(\.[^.]+\.svc(\.cluster\.local)?)?$/.exec(host)?.[1];

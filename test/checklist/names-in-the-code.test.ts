@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Review } from '../../checklist/index.ts';
+import { listedOn, type Review } from '../../checklist/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -139,6 +139,32 @@ describe('twin services', () => {
     const review = await json(root, '--service', 'backend');
     expect(review.pageDependencies?.map(({ name }) => name)).toEqual(['store.example.com']);
     expect(review.guidelines[2]?.rating).toMatchObject({ rating: 'met' });
+    expect(review.recordScope?.toConfirm).toBeUndefined();
+  });
+
+  it('leave the plain name to the first as a host, so a cycle through it is found', async () => {
+    const calling = (host: string): string => server(`app.get('/', async (req, res) => res.json(await fetch('http://${host}:3000/')));`);
+    const review = await json(
+      twins({
+        'packages/store/backend/main.js': calling('gateway'),
+        'packages/store/gateway/package.json': manifest({ name: 'gateway', scripts: { start: 'node main.js' } }),
+        'packages/store/gateway/main.js': calling('backend'),
+      }),
+    );
+    expect(review.serviceDependencies?.filter(({ service }) => service === 'gateway')).toMatchObject([{ peer: 'packages-store-backend' }]);
+    expect(review.openWork?.map(({ id }) => id)).toContain('call-cycle');
+  });
+
+  it('make no problem of a caller new since an outcome that has the plain name', async () => {
+    const root = twins({
+      'packages/store/gateway/package.json': manifest({ name: 'gateway', scripts: { start: 'node main.js' } }),
+      'packages/store/gateway/main.js': server("app.get('/', async (req, res) => res.json(await fetch('http://backend:3000/')));"),
+    });
+    const asSigned = JSON.parse(JSON.stringify(await json(root)).replaceAll('packages-store-backend', 'backend')) as Review;
+    expect(asSigned.pageProblems?.map(({ id }) => id)).toContain('plaintext');
+    const meeting = `{ verdict: approved, by: Ann, on: 2027-01-04, listed: ${listedOn(asSigned)} }`;
+    writeFileSync(path.join(root, 'design-review.yml'), `version: 1\nconclusion:\n  meeting: ${meeting}\n`);
+    expect((await json(root)).conclusion?.meeting?.since?.problems).toEqual([]);
   });
 
   it.each(['backend', 'packages-store-backend'])('take settings under the name %s', async (name) => {

@@ -7,6 +7,7 @@ import { areApart, areSame, saysBackground, type Start } from './starts.ts';
 export interface Draft {
   name: string;
   aliases?: readonly string[];
+  plainName?: string;
   copies?: readonly string[];
   /** The first process of its folder, which it may turn out to be a part of. */
   splitFrom?: Draft | undefined;
@@ -96,7 +97,9 @@ export class Registry {
     for (const { draft, plain, name, other } of this.#twins) {
       const isAmbiguous = draft.name === plain && this.drafts.includes(draft) && this.drafts.includes(other);
       const isConfigured = draft.evidence.some(({ kind }) => kind === 'settings');
-      if (isAmbiguous && !isConfigured && names?.includes(name) !== false) this.rename(draft, name);
+      if (!isAmbiguous || isConfigured || names?.includes(name) === false) continue;
+      this.rename(draft, name);
+      draft.plainName = plain;
     }
   }
 
@@ -128,7 +131,8 @@ export class Registry {
         const isTyped = language === 'javascript' && files.some((file) => /\.[cm]?tsx?$/.test(file));
         const aliases = draft.aliases?.filter((alias) => !this.drafts.some((other) => other.name === alias));
         const deployed = { evidence, workloads, functions, image, platform, hosting };
-        return { name, aliases, copies, directory, language: isTyped ? 'typescript' : language, entries, untraced, ...deployed };
+        const names = { name, aliases, plainName: draft.plainName, copies };
+        return { ...names, directory, language: isTyped ? 'typescript' : language, entries, untraced, ...deployed };
       })
       .sort((a, b) => (a.name < b.name ? -1 : 1));
   }
