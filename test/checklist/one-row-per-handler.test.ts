@@ -72,6 +72,15 @@ describe.each([
   });
 });
 
+it('settles only the handler by its own line, and not the write whose row it shares', async () => {
+  const root = project(WRITING);
+  expect((await fallacies(root, 'answer', 'src/main.js:7', '--dismiss', 'Events are deduplicated')).code).toBe(0);
+  expect(await rowsOf(root)).toMatchObject([
+    { at: { line: 12 }, state: 'open' },
+    { at: { line: 7 }, state: 'settled' },
+  ]);
+});
+
 it.each([[['/github-webhooks']], [['/stripe-webhooks', '/stripe-connect-webhooks']]])('does not join a check to %j', async (routes) => {
   expect(await rowsOf(project(untraced(...routes)))).toHaveLength(routes.length + 1);
 });

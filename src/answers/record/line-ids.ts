@@ -1,7 +1,7 @@
 /** What `path:line` names in place of an id: a place of the page, or a finding. */
 import { isLost, type Citation, type ResolvedCitation, type Review } from '../../../checklist/index.ts';
 import { formatPlace, isFingerprint } from '../index.ts';
-import { askedPlaces } from './page-places.ts';
+import { askedPlaces, joinedWorkers } from './page-places.ts';
 import { InputError } from '../../base/input-error.ts';
 import { visible } from '../../base/visible.ts';
 import { isSupporting } from '../../citations/index.ts';
@@ -54,7 +54,8 @@ export function findAtLine(wanted: Citation, request: Request, review: Review): 
 
 /** The first list that has something at the line decides. */
 function candidatesFor(request: Request, review: Review): readonly (readonly Candidate[])[] {
-  const places = askedPlaces(review).map(({ id, text, at, also }) => ({ section: 'hotspots' as const, id, text, lines: [at], also }));
+  const asked = [...askedPlaces(review), ...joinedWorkers(review).map((worker) => ({ ...worker, also: [] }))];
+  const places = asked.map(({ id, text, at, also }) => ({ section: 'hotspots' as const, id, text, lines: [at], also }));
   const steps = places.map((place) => ({ ...place, lines: place.also }));
   const problems = new Set(review.pageProblems?.map(({ id }) => id));
   const findings = review.guidelines

@@ -27,6 +27,14 @@ export function askedPlaces(review: Review | undefined): readonly AskedPlace[] {
   );
 }
 
+/** The workers that are members of another place's row. */
+export function joinedWorkers(review: Review): readonly Pick<QuestionPlace, 'id' | 'kind' | 'text' | 'at'>[] {
+  const members = new Set(askedPlaces(review).flatMap((place) => place.members ?? []));
+  return (review.workers ?? []).flatMap(({ id, kind, name, at }) =>
+    id !== undefined && members.has(id) ? { id, kind, text: name, at } : [],
+  );
+}
+
 interface Answerable extends Subject {
   /** The lines that the page highlights for it. */
   readonly restsOn: readonly CitedLines[];
@@ -41,12 +49,10 @@ export const answerableCode = oncePerObject((review: Review): ReadonlyMap<string
     const ofWorkers = workers.get(formatPlace({ path, line: start.line }))?.flatMap(workerLines) ?? [];
     return [subject.fingerprint, { ...subject, restsOn: [...also, ...ofWorkers] }];
   };
-  const members = new Set(askedPlaces(review).flatMap((place) => place.members ?? []));
-  const joinedWorkers = (review.workers ?? []).flatMap(({ id, kind, at }) => (id !== undefined && members.has(id) ? { id, kind, at } : []));
   // A hotspot replaces its place, whose `also` has the lines of the other members too.
   return new Map([
     ...askedPlaces(review).map((place) => answerable(subjectOfPlace(place), [...place.also, ...(place.lines ?? [])])),
-    ...joinedWorkers.map((worker) => answerable(subjectOfPlace(worker), [])),
+    ...joinedWorkers(review).map((worker) => answerable(subjectOfPlace(worker), [])),
     ...hotspots.map((one) => answerable(one, one.repeats ? [{ path: one.repeats.location.path, ...one.repeats.location.start }] : [])),
   ]);
 });
