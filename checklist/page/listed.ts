@@ -108,36 +108,54 @@ export function tracesIn({ findings, guidelines }: Review): readonly Trace[] {
   ];
 }
 
-/** What a rule, a kind of hotspot or a kind of place lists in a file, in words that hold neither that file's path nor a line. */
+/** What a kind of place or a check lists in a file, in words that hold neither that file's path nor a line. */
 interface Worded {
   readonly token: string;
   readonly judge: string;
   readonly path: string;
   readonly words: string;
+  /** The digest of a place's code. What a check finds is known by its words alone. */
+  readonly code: string;
 }
 
-/** What `tracesIn` cannot follow to a renamed file: other places, what a check finds, and hotspots whose words name their file. */
-export function wordedIn(review: Review): readonly Worded[] {
+/** Every hotspot, worker and other place. Those that share a row are listed one by one. */
+export function everyPlace(review: Review): readonly Pick<QuestionPlace, 'id' | 'kind' | 'at' | 'text'>[] {
   const { guidelines, pageQuestions = [], workers = [] } = review;
   const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
-  const known = new Set([...hotspots.map(({ fingerprint }) => fingerprint), ...workers.map(({ id }) => id)]);
   const places = [
-    ...pageQuestions.flatMap((question) => question.places).filter(({ id }) => !known.has(id)),
+    ...hotspots.map(({ fingerprint: id, source: kind, location: { path, start }, question: text }) => ({
+      id,
+      kind,
+      at: { path, line: start.line, column: start.column },
+      text,
+    })),
     ...workers.flatMap(({ id, kind, at, name, handler = '' }) => (id === undefined ? [] : { id, kind, at, text: `${name} ${handler}` })),
-    ...firstOfEach(hotspots, ({ fingerprint }) => fingerprint)
-      .filter(({ question, location }) => question.includes(location.path))
-      .map(({ fingerprint: id, source: kind, location: at, question: text }) => ({ id, kind, at, text })),
+    ...pageQuestions.flatMap((question) => question.places),
   ];
+  return firstOfEach(places, ({ id }) => id);
+}
+
+/** What `tracesIn` cannot follow to a renamed file: the places whose code is known, and what a check finds. */
+export function wordedIn(review: Review): readonly Worded[] {
   return [
-    ...places.map(({ id, kind, at: { path }, text }) => ({ token: tokenOf(id), judge: `place ${kind}`, path, words: text })),
+    ...everyPlace(review).flatMap(({ id, kind, at: { path }, text }) => {
+      const code = review.hotspotDigests?.[id];
+      return code === undefined ? [] : { token: tokenOf(id), judge: `place ${kind}`, path, words: asFirstReleased(text), code };
+    }),
     ...problemSites(review)
       .filter(({ fingerprint }) => fingerprint === undefined)
-      .map((site) => ({ token: siteToken(site), judge: `place ${site.risk ?? ''}`, path: site.path, words: site.what ?? site.note })),
+      .map((site) => ({
+        token: siteToken(site),
+        judge: `place ${site.risk ?? ''}`,
+        path: site.path,
+        words: site.what ?? site.note,
+        code: '',
+      })),
   ].map((one) => ({ ...one, words: one.words.replaceAll(one.path, '').replace(/:\d+/g, '') }));
 }
 
-export function wordedTrace({ token, judge, path, words }: Worded): Trace {
-  return [token, tokenOf(judge, path), tokenOf(judge, words), token];
+export function wordedTrace({ token, judge, path, words, code }: Worded): Trace {
+  return [token, tokenOf(judge, path), tokenOf(judge, words), tokenOf(code)];
 }
 
 /** The sites that a rule left undecided, or to another rule. They are only counted, by rule and file. */

@@ -3,7 +3,7 @@ import type { Artefacts } from '../../checklist/index.ts';
 import { record } from '../base/recording.ts';
 import type { RenderedManifests } from '../deployment/index.ts';
 import { chooseRules } from '../engine/choose-rules.ts';
-import { anchorOf } from '../engine/fingerprint.ts';
+import { anchorOf, digestAt } from '../engine/fingerprint.ts';
 import { functionAt } from '../engine/function-at.ts';
 import { findNegligibleHotspots } from '../engine/hotspots.ts';
 import { provenanceOf, type Provenance } from '../engine/provenance.ts';
@@ -56,6 +56,10 @@ export function gatherEvidence(analysis: Analysis, options: GatherOptions): Revi
     anchors: record((path: string, start: number, end: number) => {
       const source = provenance?.world.sources.file(path);
       return source ? anchorOf(source, start, end) : '';
+    }),
+    digests: record((path: string, line: number, column: number) => {
+      const source = provenance?.world.sources.file(path);
+      return source && digestAt(source, line, column);
     }),
     functions: record((path: string, line: number, column: number) => {
       const source = provenance?.world.sources.file(path);

@@ -24,6 +24,7 @@ export interface ReviewEvidence {
   readonly literals: Recording<[], KnownLiterals>;
   /** What the id of the place at these offsets is made from. */
   readonly anchors: Recording<[path: string, start: number, end: number], string>;
+  readonly digests: Recording<[path: string, line: number, column: number], string | undefined>;
   readonly functions: Recording<[path: string, line: number, column: number], OwningFunction | undefined>;
   /** Absent for an analysis that the engine did not make in this process. */
   readonly run?: {

@@ -38,6 +38,18 @@ export function anchorOf({ text, facts }: SourceFile, start: number, end: number
   return createHash('sha256').update(JSON.stringify(identity)).digest('hex').slice(0, LENGTH);
 }
 
+/** Hashes the line at a position and the innermost function around it, without white space or the file's path. */
+export function digestAt({ text, facts }: SourceFile, line: number, column: number): string {
+  const { lineStarts, functions } = facts;
+  const start = lineStarts[line - 1] ?? 0;
+  // The first function is the module itself.
+  const innermost = spansAround(functions, start + column - 1)
+    .filter(({ id }) => id !== 0)
+    .sort((a, b) => b.span[0] - a.span[0])[0];
+  const code = text.slice(start, lineStarts[line]) + (innermost ? text.slice(...innermost.span) : '');
+  return createHash('sha256').update(code.replace(/\s+/g, '')).digest('hex').slice(0, LENGTH);
+}
+
 /** Names of the classes and functions around an offset, outermost first: `OrderService.place`. */
 export function declarationAt({ functions, classes }: Pick<FileFacts, 'functions' | 'classes'>, offset: number): string {
   return [...spansAround(functions, offset), ...spansAround(classes, offset)]

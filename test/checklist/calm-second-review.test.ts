@@ -108,6 +108,20 @@ describe('since the outcome', () => {
     expect(await since(root)).toMatchObject({ problems: [{ id: 'no-timeout' }], places: { length: 2 } });
   });
 
+  it('another payment with the same question is new, though the file of the first is gone', async () => {
+    const paying = (amount: string): string => `import express from 'express';\nimport Stripe from 'stripe';
+const stripe = new Stripe(process.env.KEY);
+express().post('/pay', async (req, res) => {
+  res.json(await stripe.paymentIntents.create({ amount: ${amount}, currency: 'eur', confirm: true }));
+}).listen(3001);\n`;
+    const root = placesProject({ 'src/tips.js': paying('100') });
+    await record(root, { meeting: 'approved' });
+    renameSync(path.join(root, 'src/tips.js'), path.join(root, 'src/invoices.js'));
+    expect((await since(root))?.places).toEqual([]);
+    write(root, 'src/invoices.js', paying('req.body.total'));
+    expect((await since(root))?.places).toMatchObject([{ at: { path: 'src/invoices.js' } }]);
+  });
+
   it('a finding is new only once its code is used', async () => {
     const manifest = { type: 'module', private: true, scripts: { start: 'node src/join.js' }, dependencies: { express: '5', pg: '8' } };
     // Code counts as unused only in a project of some size.
