@@ -43,6 +43,14 @@ describe('a client whose uses are all local', () => {
       'is handed on by another file',
       shop(inVariable, { 'shop/b.js': "import { stripe } from './main.js';\nglobalThis.register(stripe);" }),
     ],
+    ['is exported again under another name', shop(inVariable, { 'shop/b.js': "export { stripe as payments } from './main.js';" })],
+    [
+      'is in a namespace that is handed on',
+      shop(inVariable, {
+        'shop/b.js': "export * from './main.js';",
+        'shop/c.js': "import * as all from './b.js';\nglobalThis.register(all);",
+      }),
+    ],
     ['is a default export', shop(`${inVariable}export default stripe;`)],
     ['has no known use', shop('export const stripe = new Stripe(process.env.KEY);')],
     ['can fetch the event that it parsed', shop(inVariable.replace('webhooks.constructEvent', 'parseEventNotification'))],
@@ -51,11 +59,13 @@ describe('a client whose uses are all local', () => {
   });
 
   it.each([
-    ['mail-composer/index.js', []],
-    ['addressparser', []],
-    ['smtp-connection/index.js', ['SMTP mail server']],
-  ])('takes nodemailer/lib/%s for %j', async (file, expected) => {
-    const code = `import Made from 'nodemailer/lib/${file}';\n${route('/mail', 'new Made({})')}`;
+    ['nodemailer/lib/mail-composer/index.js', []],
+    ['nodemailer/lib/addressparser', []],
+    ['nodemailer/lib/smtp-connection/index.js', ['SMTP mail server']],
+    ['nodemailer/lib/ses-transport', ['SMTP mail server']],
+    ['pg/lib/native', ['PostgreSQL']],
+  ])('takes %s for %j', async (file, expected) => {
+    const code = `import Made from '${file}';\n${route('/mail', 'new Made({})')}`;
     expect(rows(await reviewOf(shop(code)))).toEqual(expected);
   });
 });
@@ -74,6 +84,10 @@ export async function index() { return fetch('https://search.acme.dev/'); }`,
     'src/mail.js': "export async function mail() { return fetch('https://mail.acme.dev/'); }",
   });
   const INDEX = 'async () => { await tasks.index(); }';
+  const holding = (held: string, use: string): Files => ({
+    ...product(`async (job) => { await tasks.index(); await ${use}; }`, "import { held } from './held.js';"),
+    'src/held.js': `import { mail } from './mail.js';\nexport const held = ${held};`,
+  });
   const workerOf = ({ services = [] }: Review) => services.find(({ kind }) => kind === 'worker')?.name ?? '';
   const hosts = (review: Review) => peersOf(review, workerOf(review)).filter((peer) => peer.endsWith('.acme.dev'));
 
@@ -87,10 +101,22 @@ export async function index() { return fetch('https://search.acme.dev/'); }`,
     expect(JSON.stringify(own.systemRisks)).toContain('src/mail.js');
   });
 
+  it('do not lead to the other members of an object that is used by name', async () => {
+    const review = await reviewOf(holding('{ send() { return mail(); }, skip() {} }', 'held.skip()'));
+    expect(hosts(review)).toEqual(['search.acme.dev']);
+  });
+
   it.each([
     ['its start makes the call', product(INDEX, 'async function main() { await tasks.invite(); }\nawait main();')],
     ['a signal handler makes the call', product(INDEX, "process.on('SIGTERM', () => tasks.invite());")],
     ['it calls by a computed name', product('async (job) => { await tasks.index(); await globalThis.tasks[job.name](); }')],
+    ['it picks a function with a fallback', product('async (job) => { const run = tasks[job.name] ?? tasks.index; await run(); }')],
+    ['it runs all of a namespace', product('async () => { await Promise.all(Object.values(tasks).map((run) => run())); }')],
+    ['it copies a namespace', product('async (job) => { await all.get(job.name)(); }', 'const all = new Map(Object.entries(tasks));')],
+    ['it hands on a computed member', product('async (job) => { await globalThis.retry(tasks[job.name]); }')],
+    ['it hands on a member of an imported object', holding('{ send() { return mail(); } }', 'globalThis.retry(held[job.name])')],
+    ['it runs all of an imported object', holding('{ send() { return mail(); } }', 'Object.values(held).map((run) => run())')],
+    ['it calls a method through `call`', holding('new (class { send() { return mail(); } })()', 'held[job.name].call(held)')],
     ['a handler is not known', product(INDEX, "new Worker('more', globalThis.handler, { connection: { host: 'redis' } });")],
     ['an import was not found', product(INDEX, "import { more } from './generated.js';\nmore();")],
   ])('stay if %s', async (_, files) => {

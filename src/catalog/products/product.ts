@@ -17,6 +17,8 @@ export interface Product {
   readonly words?: readonly string[];
   /** Calls that create or use a client, where their names do not show it. */
   readonly creates?: readonly string[];
+  /** Folders inside its packages whose exports connect to nothing. */
+  readonly helpers?: readonly string[];
   /** The store in which a job queue keeps its jobs. */
   readonly runsOn?: string;
   /** Its clients can be configured for any of these products. */

@@ -33,7 +33,12 @@ export const vendors: readonly Product[] = [
     packages: ['shopify-api-node', '@shopify/shopify-api', '@shopify/admin-api-client'],
     hosts: ['myshopify.com'],
   },
-  { name: 'SMTP mail server', ...api, packages: ['nodemailer', '@nestjs-modules/mailer', 'emailjs'] },
+  {
+    name: 'SMTP mail server',
+    ...api,
+    packages: ['nodemailer', '@nestjs-modules/mailer', 'emailjs'],
+    helpers: ['mail-composer', 'mime-node', 'addressparser', 'dkim'].map((name) => `nodemailer/lib/${name}`),
+  },
   { name: 'IMAP mail server', ...api, packages: ['imapflow', 'imap'] },
   { name: 'SendGrid', ...https, packages: ['@sendgrid/mail', '@sendgrid/client'], hosts: ['sendgrid.com'] },
   { name: 'Mailgun', ...https, packages: ['mailgun.js', 'mailgun-js'], hosts: ['mailgun.net'] },

@@ -29,9 +29,7 @@ export function declaredClientsIn(program: Program, unit: FileUnit, traced: Read
     const imported = importedFrom(unit, call.callee);
     const module = imported === undefined ? '' : bareSpecifier(program, unit, imported);
     const listed = modules.includes(module) && !traced.has(call) ? productOfModule(module) : undefined;
-    const name = exportedWordIn(unit.facts, call.callee) ?? 'default';
-    if (listed === undefined || !createsClient(name, module, listed)) return [];
-    if (['default', '*'].includes(name) && isHelperFile(program, module, listed)) return [];
+    if (listed === undefined || !createsClient(exportedWordIn(unit.facts, call.callee) ?? 'default', module, listed)) return [];
     const isOrm = listed.oneOf !== undefined && listed.kind === 'database';
     const traits: Traits = dialects.prismaPackages.some((name) => module.startsWith(name)) ? { hasPrismaSchema: true } : {};
     const product = isOrm ? (configuredDatabase(program, { unit, call }) ?? impliedDatabase(program, unit, { traits })) : listed;
@@ -64,22 +62,8 @@ export function clientAt(location: Location): Omit<PeerCall, 'callee' | 'library
   };
 }
 
-/**
- * `nodemailer/lib/mail-composer`: a file deep inside a package that the catalog describes. Its export is no client unless its path says
- * so, as that of `nodemailer/lib/smtp-connection` does.
- */
-function isHelperFile({ catalog }: Program, module: string, product: Product): boolean {
-  const owner = product.packages.find((name) => module.startsWith(`${name}/`) && catalog.knowsPackage(name));
-  if (owner === undefined) return false;
-  const [, ...inner] = module
-    .slice(owner.length + 1)
-    .split('/')
-    .map((part) => part.replace(/\..*/, ''))
-    .filter((part) => part !== 'index');
-  return inner.length > 0 && !inner.some((part) => createsClient(part, owner, product));
-}
-
-function createsClient(name: string, module: string, { creates = [] }: Product): boolean {
+function createsClient(name: string, module: string, { creates = [], helpers = [] }: Product): boolean {
+  if (helpers.some((helper) => `${module}/`.startsWith(`${helper}/`))) return false;
   if (['default', '*', ...creates].includes(name) || CLIENT_SETUP_METHOD.test(name)) return true;
   if (CLIENT_CLASS.test(name)) return !name.startsWith('is');
   // Named after its package: `new Spanner()`, `createGroq()`.

@@ -283,7 +283,7 @@ export interface ServiceCode {
   readonly entries: readonly EntryReach[];
   /** Whether a file is its own, all of which it is taken to run. */
   readonly owns: (path: string) => boolean;
-  /** Importing a function is not enough: code that may run must use it, or call a member by a computed name. */
+  /** Importing a function is not enough: code that may run must use it, use all of what holds it, or call a member by a computed name. */
   readonly needsUse?: true;
 }
 

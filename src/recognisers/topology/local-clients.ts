@@ -1,10 +1,11 @@
 /** Clients of a vendor that send it nothing. */
-import { unitsMentioning } from '../../link/callgraph/index.ts';
+import { unitsInScope, unitsMentioning } from '../../link/callgraph/index.ts';
 import { forwardSlice } from '../../link/dataflow/index.ts';
 import { isAmong, type FileUnit, type Use, type ValueId } from '../../link/ir/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 import { senderVerifiedBy } from '../../models/entries/index.ts';
 import { readsOf } from '../deadlines/index.ts';
+import { namespaceUsesIn } from './whole-uses.ts';
 
 interface Flow {
   readonly unit: FileUnit;
@@ -13,7 +14,7 @@ interface Flow {
   readonly holders: readonly (string | undefined)[];
 }
 
-/** Whether every use of the new client is known, and checks the signature of a webhook. Holders are compared by name, which hides no use. */
+/** Whether every use of the new client is known, and checks the signature of a webhook. Holders are compared by name. */
 export function onlyChecksSignatures(program: Program, { unit, call }: CallRef): boolean {
   const isLocal = ({ unit: user, ends }: Flow): boolean => ends.every((use) => use.as === 'test' || isLocalCheck(user, use));
   const own = flowOf(program, unit, [call.result]);
@@ -21,7 +22,16 @@ export function onlyChecksSignatures(program: Program, { unit, call }: CallRef):
   if (!isLocal(own) || names.length < own.holders.length) return false;
   const reads = names.flatMap((name) => unitsMentioning(program, unit, name).map((user) => flowOf(program, user, readsOf(user, name))));
   const isUsed = [own, ...reads].some(({ ends }) => ends.some((use) => use.as === 'callee'));
-  return isUsed && reads.every((flow) => isLocal(flow) && flow.holders.length === 0);
+  return isUsed && reads.every((flow) => isLocal(flow) && flow.holders.length === 0) && !losesName(program, unit, names);
+}
+
+/** One of these exports is exported again under another name, or is in a namespace that is used as a whole. */
+function losesName(program: Program, unit: FileUnit, names: readonly string[]): boolean {
+  const exported = names.filter((name) => unit.facts.exports.some((one) => 'name' in one && one.name === name));
+  const renames = ({ facts }: FileUnit): boolean =>
+    facts.exports.some((one) => one.kind === 're-export' && exported.includes(one.from) && one.name !== one.from);
+  const handsOn = (user: FileUnit): boolean => namespaceUsesIn(program, user).some(({ of }) => of === unit.path);
+  return exported.length > 0 && unitsInScope(program, unit).some((user) => renames(user) || handsOn(user));
 }
 
 function isLocalCheck(unit: FileUnit, use: Use): boolean {

@@ -1,21 +1,13 @@
 /** Which functions of its imported files a service may run. A mention of the name is enough, since not every call resolves. */
 import { remembering } from '../../base/memoise-by-key.ts';
 import { callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
-import { search } from '../../link/dataflow/index.ts';
-import {
-  append,
-  contains,
-  usesOfValue,
-  type FileUnit,
-  type FunctionFacts,
-  type Span,
-  type Use,
-  type ValueId,
-} from '../../link/ir/index.ts';
+import { flowsTo, search } from '../../link/dataflow/index.ts';
+import { append, contains, groupBy, usesOfValue, type FileUnit, type FunctionFacts, type Span, type ValueId } from '../../link/ir/index.ts';
 import { defineLocalQuery } from '../../link/query/index.ts';
 import { containingObjectOf, type Program } from '../../link/values/index.ts';
 import { isAssignedToMember } from '../deadlines/index.ts';
 import type { ServiceCode } from './facts.ts';
+import { namespaceUsesIn, wholeUsesOf, type WholeUse } from './whole-uses.ts';
 
 /** Returns the test for one service. */
 export function mayRunTest(program: Program, { files, entries, unserved, owns, needsUse }: ServiceCode): (fn: FunctionRef) => boolean {
@@ -27,7 +19,7 @@ export function mayRunTest(program: Program, { files, entries, unserved, owns, n
     mentioning ??= unitsByMention(units);
     return (mentioning.get(name) ?? []).flatMap((unit) => functionsMentioning(unit, name, needsUse === true));
   });
-  const dispatchers = needsUse ? units.flatMap(functionsCallingByKey) : [];
+  const unnamedUsersOf = needsUse ? unnamedUsersIn(program, units) : undefined;
 
   function isRoot(fn: FunctionRef): boolean {
     const facts = factsOf(fn);
@@ -49,7 +41,11 @@ export function mayRunTest(program: Program, { files, entries, unserved, owns, n
     const mayRunUnnamed = escapes(fn.unit, facts) || (callers.length === 0 && mayBeHook(fn.unit, facts));
     if (mayRunUnnamed && !isUnservedHandler(fn.unit, facts)) return [{ unit: fn.unit, function: facts.parent ?? 0 }];
     const mentions = namesOf(fn.unit, facts).flatMap((name) => mentionsOf(name));
-    return [...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf), ...mentions, ...dispatchers];
+    return [
+      ...callers.filter(({ unit }) => files.has(unit.path)).map(functionOf),
+      ...mentions,
+      ...(unnamedUsersOf?.(fn.unit, facts) ?? []),
+    ];
   }
 
   return (start) => {
@@ -110,16 +106,47 @@ function isPlainImport(unit: FileUnit, id: ValueId): boolean {
   return unit.value(id)?.kind === 'import' && !isKept;
 }
 
-function functionUsing(unit: FileUnit, use: Use): FunctionRef {
+function functionUsing(unit: FileUnit, use: WholeUse): FunctionRef {
+  if (use === 'kept') return { unit, function: 0 };
   if ('function' in use) return { unit, function: use.function };
   return functionAround(unit, 'call' in use ? use.call.span : unit.value(use.by)?.span);
 }
 
-/** `handlers[job.name](job)` may run any function. */
-function functionsCallingByKey(unit: FileUnit): readonly FunctionRef[] {
-  return unit.facts.calls.flatMap((call) => {
-    const callee = unit.callee(call);
-    return callee?.kind === 'member' && typeof callee.property !== 'string' ? functionAround(unit, call.span) : [];
+/** Gives the functions that may run a function without naming it: by a computed name, or through a whole namespace or object that has it. */
+function unnamedUsersIn(program: Program, units: readonly FileUnit[]): (unit: FileUnit, fn: FunctionFacts) => readonly FunctionRef[] {
+  const dispatchers = units.flatMap((unit) => functionsCallingByKey(program, unit));
+  const namespaces = groupBy(
+    units.flatMap((unit) => namespaceUsesIn(program, unit).map(({ of, use }) => ({ of, user: functionUsing(unit, use) }))),
+    ({ of }) => of,
+  );
+  const wholeUsers = (unit: FileUnit, id: ValueId): readonly FunctionRef[] =>
+    wholeUsesOf(program, unit, id).map((use) => functionUsing(unit, use));
+  const usersByName = remembering((name: string) =>
+    units.flatMap((unit) => (mentionsIn(unit).get(name) ?? []).flatMap((id) => wholeUsers(unit, id))),
+  );
+  return (unit, { value }) => {
+    const holders = usesOfValue(unit, value).flatMap((use) => (use.as === 'property' ? use.by : []));
+    const names = unit.facts.exports.flatMap((one) =>
+      'value' in one && holders.includes(one.value) ? (one.kind === 'module' ? 'default' : one.name) : [],
+    );
+    return [
+      ...dispatchers,
+      ...(namespaces.get(unit.path) ?? []).map(({ user }) => user),
+      ...holders.flatMap((id) => wholeUsers(unit, id)),
+      ...names.flatMap((name) => usersByName(name)),
+    ];
+  };
+}
+
+/** `handlers[job.name]` may be any function, if it is called or `handlers` is an instance of a class. */
+function functionsCallingByKey(program: Program, unit: FileUnit): readonly FunctionRef[] {
+  return unit.facts.values.flatMap((value, id) => {
+    if (value.kind !== 'member' || typeof value.property === 'string') return [];
+    const isCalled = flowsTo(program, unit, id, {
+      edges: ['same'],
+      matches: (use) => use.as === 'callee' || (use.as === 'object' && ['call', 'apply', 'bind'].includes(String(use.property))),
+    }).found;
+    return isCalled || program.evaluate({ unit, id: value.object }).is === 'instance' ? functionAround(unit, value.span) : [];
   });
 }
 
