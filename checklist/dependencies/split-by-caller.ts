@@ -12,10 +12,14 @@ export function splitByCaller(edges: readonly DependencyModel[]): readonly Depen
           calls,
           breaker: breakerOf(edge.service, calls, edge.at),
           failsWith: new Set([...edge.failsWith].filter(({ waitsFor }) => calls.some((call) => waitsFor.has(call)))),
-          peer: { ...edge.peer, name: `Host called by ${shortestEnding(path, paths)}` },
+          peer: { ...edge.peer, name: hostCalledBy(shortestEnding(path, paths)) },
         }))
       : edge,
   );
+}
+
+export function hostCalledBy(file: string): string {
+  return `Host called by ${file}`;
 }
 
 export function callersOfUnknownHosts(edges: readonly DependencyModel[]): readonly string[] {

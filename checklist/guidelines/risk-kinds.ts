@@ -5,6 +5,8 @@ import type { SystemRisk } from '../model/review.ts';
 export interface RiskKind extends Pick<SystemRisk, 'impact' | 'consequence' | 'fix' | 'practice'> {
   /** It must be true of every place of this kind. */
   readonly title: string;
+  /** By rule, a more exact title for a risk whose places all come from that rule. */
+  readonly titleOfRule?: Readonly<Record<string, string>>;
   /** Related kinds share a family, and one of each is marked `firstPage`. */
   readonly family: string;
   /** For evidence from a check. A finding has its own. A practice is a problem where a check gives it a higher one. */
@@ -132,7 +134,7 @@ export const riskKinds = {
     impact: 'data',
     severity: 'high',
     rules: ['no-lost-update'],
-    consequence: "Concurrent requests overwrite each other's changes.",
+    consequence: "If two writers overlap, one overwrites the other's change.",
     fix: cures.atomicUpdate.fix,
   },
   'check-then-act': {
@@ -310,7 +312,7 @@ export const riskKinds = {
     impact: 'outage',
     severity: 'high',
     rules: ['require-lock-ttl', 'require-lock-release'],
-    consequence: 'One failure leaves the lock held and blocks all other work.',
+    consequence: 'One failure leaves the lock held and blocks the work that needs it.',
     fix: cures.lockExpiry.fix,
   },
   'no-health-check': {
@@ -385,6 +387,7 @@ export const riskKinds = {
   },
   'retry-storm': {
     title: 'Retries lack backoff or jitter',
+    titleOfRule: { 'require-jitter': 'Retries lack jitter' },
     family: 'retries',
     impact: 'outage',
     severity: 'medium',

@@ -120,6 +120,8 @@ export interface AgendaEntry {
   readonly title: string;
   readonly text: string;
   readonly at: Place;
+  /** The name of the dependency that it concerns, as `pageDependencies` has it. */
+  readonly dependency?: string;
   /** The other problems and places to discuss with it, each in a few words. */
   readonly also: readonly Pick<AgendaEntry, 'kind' | 'id' | 'title'>[];
 }

@@ -1,13 +1,17 @@
 /** Words the entries of "Start here" in the names of the code: the function, and what it calls. */
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import type { DependencyModel } from '../../src/system/index.ts';
+import { hostCalledBy } from '../dependencies/split-by-caller.ts';
 import { placeOf, siteKey } from '../model/place.ts';
 import type { AgendaEntry, Place, Review } from '../model/review.ts';
+import { peerLabel } from '../risks/entry-label.ts';
 import { entriesReaching, placeKey, riskSites } from '../risks/risk-sites.ts';
 import { locatedIn, standaloneHeadline } from '../risks/risk-wording.ts';
 import type { Reviewed, ReviewRun } from '../scope/reviewed.ts';
 import { pageAgenda } from './agenda.ts';
 import { failingSites } from './problems.ts';
+
+type Words = Pick<AgendaEntry, 'text' | 'dependency'>;
 
 const OWN_STORES: readonly string[] = ['database', 'cache'];
 
@@ -32,24 +36,31 @@ export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun |
     repeats && repeats.kind !== 'incidental' && !repeats.isLastNotice ? edgeOfCall.get(siteKey(repeats.location))?.peer : undefined;
   const siteOf = riskSites(reviewed);
 
-  function problemText({ id, at, text }: AgendaEntry): string {
+  function problemWords({ id, at, text }: AgendaEntry): Words {
     const risk = systemRisks.find((one) => one.id === id);
     const evidence = risk && failingSites(risk, guidelines).find((site) => placeKey(site) === placeKey(at));
-    return evidence ? standaloneHeadline(siteOf(evidence), ownerOf(at)) : text;
+    if (evidence === undefined) return { text };
+    const site = siteOf(evidence);
+    const dependency = site.callerOfHost === undefined ? peerLabel(site.peer) : hostCalledBy(site.callerOfHost);
+    return { text: standaloneHeadline(site, ownerOf(at)), ...(dependency !== undefined && { dependency }) };
   }
 
-  function hotspotText({ id, at, text }: AgendaEntry): string {
+  function hotspotWords({ id, at, text: listed }: AgendaEntry): Words {
     const hotspot = hotspots.find(({ fingerprint }) => fingerprint === id);
-    if (hotspot === undefined) return text;
+    if (hotspot === undefined) return { text: listed };
+    // A list of hotspots puts the worker's label first. Here the function or the entry point says where it is.
+    const { observation = listed } = hotspot;
+    const text = listed.endsWith(observation) ? observation : listed;
     const target = outsideTarget(hotspot);
-    const isToName = target !== undefined && target.isUnresolved !== true && !text.includes(target.name);
+    const dependency = target?.isUnresolved === true ? undefined : target?.name;
+    const sentence = dependency === undefined || text.includes(dependency) ? text : `${text} The write goes to ${dependency}.`;
     const context = system.contextOf?.(hotspot.location);
     const entries = system.services.flatMap((service) => entriesReaching(service, placeKey(at), [], context));
-    return locatedIn(isToName ? `${text} The write goes to ${target.name}.` : text, owners.get(id), entries);
+    return { text: locatedIn(sentence, owners.get(id), entries, at.path), ...(dependency !== undefined && { dependency }) };
   }
 
   return pageAgenda(review, system, (hotspot) => outsideTarget(hotspot) !== undefined).map((entry) => {
     if (entry.kind === 'risk') return entry;
-    return { ...entry, text: entry.kind === 'problem' ? problemText(entry) : hotspotText(entry) };
+    return { ...entry, ...(entry.kind === 'problem' ? problemWords(entry) : hotspotWords(entry)) };
   });
 }

@@ -44,7 +44,7 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
   if (by === 'request' && given !== '') {
     const verb = callee.slice(callee.lastIndexOf('.') + 1).replace(/^onRequest/, '');
     // `/` and `/:id` of a mounted router say nothing without their module.
-    const router = /^\/(?::\w+)?$/.test(given) ? ` (${qualifier ?? moduleName(location.path)})` : '';
+    const router = /^\/(?::\w+)?$/.test(given) ? ` (${qualifier ?? moduleName(location.path) ?? 'main'})` : '';
     if (HTTP_METHOD.test(verb)) return `${verb.toUpperCase()} ${given}${router}`;
     return given.startsWith('/') ? given : `the ${given} handler`;
   }
@@ -71,9 +71,9 @@ function shortLabel(service: ServiceModel, model: EntryModel): string {
 }
 
 /** The last part of a path that says something: `orders` for `orders/src/index.ts`. */
-function moduleName(path: string): string {
+function moduleName(path: string): string | undefined {
   const parts = path.replace(/\.\w+$/, '').split('/');
-  return parts.findLast((part) => !GENERIC_NAME.test(part)) ?? 'main';
+  return parts.findLast((part) => !GENERIC_NAME.test(part));
 }
 
 /** `POST /orders and 2 other entry points`. */

@@ -20,6 +20,8 @@ export interface RiskSite {
   readonly service: ServiceModel | undefined;
   /** Several services import the code, and none was seen to call it. */
   readonly isUnattributed: boolean;
+  /** `service` imports the calls, but they are in none of its edges. */
+  readonly isOnlyImported: boolean;
   /** Nothing starts the code. */
   readonly isUnused: boolean;
   /** Those of `service` first. */
@@ -101,6 +103,8 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
         system.dependencies.filter((one) => one.service === service),
       );
     const isUnattributed = service === undefined && system.services.some(({ files }) => files.has(evidence.path));
+    const isMadeIn = (edges: readonly DependencyModel[]): boolean =>
+      edges.some((edge) => edge.service === service && calls.some((call) => hasCall(edge, call)));
     const [caller, ...otherCallers] = new Set(naming.map(({ origin }) => origin.path));
     const hasOneCaller = peer?.isUnresolved === true && caller !== undefined && otherCallers.length === 0 && callers.includes(caller);
     return {
@@ -109,6 +113,7 @@ export function riskSites({ system, judgements, sites, findingAt }: Reviewed): (
       finding: judgement && findingAt.get(findingKey(judgement.rule, judgement.location)),
       service,
       isUnattributed,
+      isOnlyImported: isMadeIn(system.dependencies) && !isMadeIn(system.edges),
       isUnused: judgement?.unused === true || system.unstarted?.has(evidence.path) === true,
       entries: [...entries.values()],
       peer,

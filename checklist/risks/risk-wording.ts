@@ -1,5 +1,6 @@
 /** Words a risk in the terms of the system: service, peer and entry point. */
 import { TRUNCATION } from '../../rules/no-unbounded-read/index.ts';
+import { quoted } from '../../rules/shared/advice/code-names.ts';
 import { subjectAt } from '../checks/evidence.ts';
 import { placeOf } from '../model/place.ts';
 import { entriesLabel, entryLabel, peerLabel, type ServiceEntry } from './entry-label.ts';
@@ -22,9 +23,9 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-early-ack/webhookBeforeWork': 'answers {sender} webhooks with 2xx before their work is done',
   'no-floating-publish': 'leaves a call to {peer} running when it returns on {platform}',
   'no-floating-publish/floating': 'publishes to {broker} without waiting for the result',
-  'no-check-then-act': 'moves {value} after a check of {field} that two requests can both pass',
+  'no-check-then-act': 'moves {value} after a check of `{field}` that two runs can both pass',
   'no-check-then-act/job': 'claims jobs that a second run can claim too',
-  'no-check-then-act/limit': 'tests {field} against a limit that two requests can exceed together',
+  'no-check-then-act/limit': 'tests `{field}` against a limit that two runs can exceed together',
   'no-hardcoded-address': 'has the hard-coded address {text}',
   'no-homegrown-leader-election': 'elects a leader with its own code on {store}',
   'no-ineffective-timeout': 'calls {peer} with a timeout option that does not work as intended',
@@ -33,9 +34,9 @@ export const RULE_PHRASES: Readonly<Record<string, string>> = {
   'no-insecure-transport/plaintext': 'connects to {host} without TLS',
   'no-lease-shorter-than-work': 'holds a lock for {ttl} around work that can take longer',
   'no-lost-update': 'reads a key from {store} and writes it back unguarded',
-  'no-lost-update/rows': 'reads {field} from {store} and writes it back unguarded',
-  'no-lost-update/supabase': 'reads {field} from {store} and writes it back unguarded',
-  'no-lost-update/dynamodb': 'reads {field} from {store} and writes it back unguarded',
+  'no-lost-update/rows': 'reads {name} from {store} and writes it back unguarded',
+  'no-lost-update/supabase': 'reads {name} from {store} and writes it back unguarded',
+  'no-lost-update/dynamodb': 'reads {name} from {store} and writes it back unguarded',
   'no-nested-retry': 'nests retries, so one call to {peer} can become {product} requests',
   'no-one-shot-watch': 'does not resume its watch on {store} where it ended',
   'no-per-call-resilience': 'opens new connections to {peer} for every call',
@@ -114,22 +115,22 @@ const CHECK_PHRASES: Readonly<Record<string, string>> = {
   'single-redis-lock': 'guards a write with a lock on a single Redis',
 };
 
-/** One sentence that says what fails at the site. */
-export function headline(site: RiskSite): string {
+/** One sentence that says what fails at the site. `named` words the name of its service. */
+export function headline(site: RiskSite, named = (name: string): string => name): string {
   const { evidence, service, entries } = site;
   // Without a service there is only the code to speak of, as the finding's `what` does.
   if (service === undefined && !site.isUnattributed) return evidence.what ?? evidence.note;
   const phrase = phraseOf(site);
   if (phrase === undefined) return evidence.rule === undefined ? (evidence.what ?? evidence.note) : evidence.note;
   if (service === undefined) return `Shared code in ${evidence.path} ${phrase}.`;
-  const subject = subjectAt(service, evidence.path);
+  const subject = isRunByService(site) ? named(service.name) : `Code in ${evidence.path}`;
   const own = entries.filter((one) => one.service === service);
   if (own[0] === undefined) return `${subject} ${phrase}.`;
-  const where = entriesLabel(own[0], own.length);
   // That an entry point can reach the code does not show that it runs it, or fails with it.
-  if (own.length > 1) return `${subject} ${phrase}. That code can be reached from ${where}.`;
+  if (own.length > 1) return `${subject} ${phrase}.${reachOf(own, evidence.path)}`;
+  const where = entryLabel(own[0]);
   return phrase.includes(',')
-    ? `In ${where}, ${subject.replace(/^Code in /, 'code in ')} ${phrase}.`
+    ? `In ${where}, ${subject.replace(/^(?:Code|The) /, (word) => word.toLowerCase())} ${phrase}.`
     : `${subject} ${phrase}, in ${where}.`;
 }
 
@@ -138,30 +139,35 @@ export function standaloneHeadline(site: RiskSite, owner: string | undefined): s
   const { evidence, service, entries, calls, callerOfHost, peer, judgement } = site;
   const phrase = service && phraseOf(site);
   const inCode = evidence.what ?? evidence.note;
-  if (service === undefined || phrase === undefined) {
-    return locatedIn(inCode, owner, entries);
-  }
-  // Where the peer has no name, the finding's own words say what is called.
-  const namesPeer = peerLabel(peer) !== undefined || callerOfHost !== undefined;
-  const detail = judgement === undefined || namesPeer ? [] : [inCode];
-  if (owner === undefined) return [headline(site), ...detail].join(' ');
-  const subject = subjectAt(service, evidence.path) === service.name ? service.name : 'the code';
-  const isClient = calls.some(({ role, location }) => role === 'client' && placeKey(placeOf(location)) === placeKey(evidence));
-  const deed = isClient ? `Through the client that \`${owner}\` creates, ${subject} ${phrase}.` : `In \`${owner}\`, ${subject} ${phrase}.`;
+  if (service === undefined || phrase === undefined) return locatedIn(inCode, owner, entries, evidence.path);
   const own = entries.filter((one) => one.service === service);
-  return [deed, ...detail, ...(own[0] ? [reachOf(own[0], own.length)] : [])].join(' ');
+  const reach = reachOf(own, evidence.path);
+  // Where the peer has no name, the finding's own words take the place of the phrase, if they name something in the code.
+  const namesPeer = peerLabel(peer) !== undefined || callerOfHost !== undefined;
+  if (judgement !== undefined && !namesPeer && inCode.includes('`')) return locatedIn(inCode, owner, [], evidence.path) + reach;
+  if (owner === undefined) return headline(site, (name) => `The service ${quoted(name)}`);
+  const subject = isRunByService(site) ? `the service ${quoted(service.name)}` : 'the code';
+  const isClient = calls.some(({ role, location }) => role === 'client' && placeKey(placeOf(location)) === placeKey(evidence));
+  return `${isClient ? `Through the client that \`${owner}\` creates` : `In \`${owner}\``}, ${subject} ${phrase}.${reach}`;
 }
 
-/** Adds the function to a sentence that lacks it, or else the entry points that reach the code. */
-export function locatedIn(sentence: string, owner: string | undefined, entries: readonly ServiceEntry[]): string {
+function isRunByService({ service, evidence, isOnlyImported }: RiskSite): boolean {
+  return service !== undefined && !isOnlyImported && subjectAt(service, evidence.path) === service.name;
+}
+
+/** Adds the function to a sentence that lacks it, or else the entry points that reach the code at `path`. */
+export function locatedIn(sentence: string, owner: string | undefined, entries: readonly ServiceEntry[], path: string): string {
   if (owner !== undefined)
     return sentence.includes(`${owner.slice(owner.lastIndexOf('.') + 1)}\``) ? sentence : `In \`${owner}\`: ${sentence}`;
   const [first] = entries;
-  return first === undefined || sentence.includes(entryLabel(first)) ? sentence : `${sentence} ${reachOf(first, entries.length)}`;
+  return first === undefined || sentence.includes(entryLabel(first)) ? sentence : sentence + reachOf(entries, path);
 }
 
-function reachOf(first: ServiceEntry, total: number): string {
-  return `That code can be reached from ${entriesLabel(first, total)}.`;
+/** A further sentence, with its leading space. A file that the service does not load, such as a manifest, is not reached. */
+function reachOf(entries: readonly ServiceEntry[], path: string): string {
+  const [first] = entries;
+  if (first === undefined) return '';
+  return ` ${first.service.files.has(path) ? 'That code can be reached from' : 'It concerns'} ${entriesLabel(first, entries.length)}.`;
 }
 
 const UNSENT_EVENT = 'The sender does not repeat the event, so failed work is lost.';

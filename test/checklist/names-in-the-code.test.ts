@@ -49,7 +49,7 @@ describe('a construct whose id is computed', () => {
     expect(await page(root)).not.toMatch(/NodejsFunction|\bQueue\b/);
     expect(review.services?.[0]?.entryPoints.map(({ name }) => name)).toEqual(['handler (labels)', 'handler (packer)']);
     expect(sentences(review)).toContain(
-      'In `handler`, shop calls labels.example.com with no timeout. That code can be reached from the handler in src/labels.js.',
+      'In `handler`, the service `shop` calls labels.example.com with no timeout. That code can be reached from the handler in src/labels.js.',
     );
     // As 0.16.0 gives them.
     expect(review.workers?.map(({ id }) => id)).toEqual(['a8b733e5bccde4fdaaacbd0ed46afeef']);
@@ -75,7 +75,7 @@ export class ParcelnetClient {
 ${server("app.get('/parcels', async (req, res) => res.json((await new ParcelnetClient().track(req.account)).data));")}`,
     });
     const review = await json(root);
-    const sentence = `In \`ParcelnetClient.track\`, ${review.services?.[0]?.name ?? ''} calls the host behind parcelnet/client.js with no timeout. That code can be reached from GET /parcels.`;
+    const sentence = `In \`ParcelnetClient.track\`, the service \`${review.services?.[0]?.name ?? ''}\` calls the host behind parcelnet/client.js with no timeout. That code can be reached from GET /parcels.`;
     expect(sentences(review)).toEqual([sentence]);
     expect(review.pageDependencies?.map(({ name }) => name)).toEqual(['Host called by parcelnet/client.js']);
     expect(await page(root)).toContain(sentence);
@@ -87,7 +87,7 @@ function connect() { return new pg.Pool().on('error', console.error); }
 const db = connect();
 app.get('/count', async (req, res) => res.json(await db.query('SELECT count(*) FROM tickets')));`;
     expect(sentences(await json(project({ 'main.js': server(code) })))[0]).toMatch(
-      /^Through the client that `connect` creates, \S+ calls PostgreSQL/,
+      /^Through the client that `connect` creates, the service `\S+` calls PostgreSQL/,
     );
   });
 

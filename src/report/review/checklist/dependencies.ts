@@ -2,12 +2,14 @@
 import type { PageDependency, PageTable, Review } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import type { Markup } from '../markup.ts';
+import { rowsWithNamedShown } from '../named-first.ts';
 import { withCodeSpans } from '../prose.ts';
 import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../unknown-cell.ts';
 
 const HEAD = ['Dependency', 'Timeout', 'Retries', 'For example'];
 
-export function dependencyBlocks({ pageDependencies = [] }: Review, visible: number, markup: Markup): readonly string[] {
+export function dependencyBlocks(review: Review, visible: number, markup: Markup): readonly string[] {
+  const pageDependencies = rowsWithNamedShown(review, visible);
   const { text, strong, muted, place, grid, fold, paragraph, isPlain } = markup;
   const cell = (row: PageDependency, name: 'timeout' | 'retries'): string =>
     isUnknown(row, name) ? muted(isPlain ? `${name} ${UNKNOWN_MARK}` : UNKNOWN_MARK) : text(row[name]);

@@ -6,7 +6,7 @@ import { DECISION_FIELDS, tailOf } from '../conclusion.ts';
 import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type ListItem, type Markup } from '../markup.ts';
 import { andMore, capitalised, oneLine } from '../phrases.ts';
-import { marks, otherPlaces, prose, proseBlocks, spaced, stacked, titleOf } from '../prose.ts';
+import { marks, otherPlaces, prose, proseBlocks, spaced, stacked, titleOf, withCodeSpans } from '../prose.ts';
 import { commandFor, repositoryRemark } from '../record-scope.ts';
 import { remarksOn, riskAnchor, riskMarks } from '../risk-items.ts';
 import { isFromReviewer, isSerious, outcomeSentence, placesOf, reasonOf } from '../risks.ts';
@@ -118,7 +118,7 @@ export function closedRiskList({ review: { closedRisks = [] }, proposedFixed }: 
 export function ruleBlocks({ unaddressed, review }: Plan, { text, code, place, link, list, paragraph }: Markup): readonly string[] {
   const items = unaddressed.filter(isSerious).map((risk) => ({
     content: spaced(
-      `${text(risk.what)} (${capitalised(risk.severity)}, ${code(risk.id)}) ${place(risk.at)}${andMore(risk.count)}`,
+      `${withCodeSpans(risk.what, { text, code })} (${capitalised(risk.severity)}, ${code(risk.id)}) ${place(risk.at)}${andMore(risk.count)}`,
       text(repositoryRemark(risk)),
     ),
   }));

@@ -4,6 +4,7 @@ import { groupBy } from '../../../../base/group-by.ts';
 import { count } from '../../../markdown-text.ts';
 import { dependencyCells, DEPENDENCY_COLUMNS, hasConclusion } from '../../conclusion.ts';
 import { filledTable } from '../../markup.ts';
+import { rowsWithNamedShown } from '../../named-first.ts';
 import { firstOf, PLATFORMS } from '../../phrases.ts';
 import { isDrawn } from '../../service-map.ts';
 import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../../unknown-cell.ts';
@@ -27,7 +28,7 @@ type Caller = readonly string[];
 
 export function dependencySection(context: PageContext): Html {
   const { review, markup } = context;
-  const rows = review.pageDependencies ?? [];
+  const rows = rowsWithNamedShown(review, ROWS_PER_FIGURE);
   const users = drawnUsers(rows, context);
   const legend = [['call', 'call'], ...STYLES.filter(([style]) => users.some((user) => user[style]))].map(([style, label]) =>
     h('span', { class: `legend ${style}` }, label),
