@@ -21,14 +21,18 @@ const TERMINAL_STYLE = `
 
 function fallacies(...args: readonly string[]): string {
   const env = { ...process.env, COLUMNS: String(COLUMNS), FORCE_COLOR: '1', NO_COLOR: '' };
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['dist/cli.js', ...args, '--no-cache'], { env, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [path.resolve('dist/cli.js'), ...args, '--no-cache'], {
+    cwd: DEMO,
+    env,
+    encoding: 'utf8',
+  });
   if (status !== 0 && status !== 1) throw new Error(stderr);
   return stdout;
 }
 
 /** The first findings of `check` and its last lines, as a terminal shows them. */
 function terminalPage(): string {
-  const entries = fallacies('check', DEMO).split(/\n\n(?=\S)/);
+  const entries = fallacies('check', '.').split(/\n\n(?=\S)/);
   const text = `$ npx --no-install fallacies .\n\n${[...entries.slice(0, FINDINGS), '…', ...entries.slice(-1)].join('\n\n').trimEnd()}`;
   const [start = '', ...styled] = text.split('\u001B[').map((part) => part.split('\n').map(escapeHtml).join('\n'));
   const tagOf = (_whole: string, code: string): string => (RESETS.includes(code) ? '</span>' : `<span class="s${code}">`);
@@ -43,7 +47,7 @@ try {
   await page.setContent(terminalPage());
   await page.locator('pre').screenshot({ path: 'docs/findings.png' });
   const report = path.join(folder, 'review.html');
-  fallacies('review', DEMO, '--no-answers', '--output', report);
+  fallacies('review', '--no-answers', '--output', report);
   await page.goto(pathToFileURL(report).href);
   await page.setViewportSize({ width: 1300, height: 816 });
   await page.screenshot({ path: 'docs/checklist.png' });
