@@ -73,7 +73,7 @@ const ENTRY: Schema = {
   },
 };
 
-type Shorthand = Omit<Request, 'ids'> & { accept?: string; fixed?: boolean };
+type Shorthand = Omit<Request, 'ids' | 'guideline'> & { accept?: string; fixed?: boolean };
 type Fields = Shorthand & Partial<Record<'id' | 'guideline' | (typeof STATEMENT_IDS)[number], string>> & { also?: string[] };
 
 /** Checks an object that has the keys of the file or the names of the flags, plus `id`, `confirm` and `remove`. */
