@@ -102,6 +102,7 @@ describe('the inventory of a review', () => {
     expect(faulty.review).toEqual({
       ...sound.review,
       inventory: [],
+      hotspotDigests: undefined,
       startHere: [],
       pageAgenda: sound.review.pageAgenda.filter(({ kind }) => kind === 'problem'),
       pageQuestions: faulty.review.pageQuestions,
