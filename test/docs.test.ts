@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { deadLinks, relativeLinks } from './support/markdown.ts';
+import { deadLinks, relativeLinks, tokensOf } from './support/markdown.ts';
 import { RELEASED_LINKS } from './support/released-links.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
@@ -26,7 +26,8 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/
 
 const isPointer = (page: string) => /^Moved to .+\n$/.test(readFileSync(path.join(root, page), 'utf8'));
 const written = pagesIn('docs').filter((page) => !isPointer(page));
-const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page));
+// The old advice belongs to the changelog, which links to it.
+const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page) && page !== 'docs/old-advice.md');
 
 it('the README links to the ten pages and the index, and the index to every page', () => {
   expect(manual).toHaveLength(10);
@@ -37,6 +38,22 @@ it('the README links to the ten pages and the index, and the index to every page
 
 it.each(manual)('%s opens with an example', (page) => {
   expect(readFileSync(path.join(root, page), 'utf8')).toMatch(/^# .+\n\n(?:.+\n\n)?```/);
+});
+
+it('gives each release in the changelog a date and the same headings, in order', () => {
+  const order = ['To upgrade', 'Found now', 'No longer reported', 'Changed'];
+  const releases: { title: string; headings: string[] }[] = [];
+  for (const token of tokensOf(path.join(root, 'CHANGELOG.md'))) {
+    if (token.type !== 'heading') continue;
+    if (token.depth === 2) releases.push({ title: token.text, headings: [] });
+    else releases.at(-1)?.headings.push(token.text);
+  }
+  expect(releases[0].headings).toEqual(order);
+  for (const { title, headings } of releases) {
+    expect(title).toMatch(/^\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)$/);
+    // An older release leaves out the headings that it has nothing for.
+    expect(headings, title).toEqual(order.filter((heading) => heading === order[0] || headings.includes(heading)));
+  }
 });
 
 it('keeps every path and anchor that a release printed', () => {

@@ -31,6 +31,7 @@ function anchorsOf(file: string) {
     if (token.type === 'heading')
       return token.text
         .toLowerCase()
+        .replaceAll(/\]\([^()]*\)/g, '')
         .replaceAll(/[^\w -]/g, '')
         .replaceAll(' ', '-');
     return token.type === 'html' ? (/ id="([^"]+)"/.exec(token.text)?.[1] ?? []) : [];
