@@ -39,6 +39,8 @@ interface LaterWrite {
 }
 
 const WRITTEN_ELSEWHERE = unknown('it is assigned elsewhere');
+/** What a write under a computed key leaves, if it counts or names other members. It configures no limit. */
+const TALLIED = unknown('it may be updated elsewhere');
 
 /** The writes to the member that `read` reads: assignments, merges, helpers that are given the owner, subclasses and decorators. */
 export function laterWritesTo(program: Program, read: Ref): readonly LaterWrite[] {
@@ -73,7 +75,7 @@ export function withLaterWrites(program: Program, read: Ref, held: Abstract): Ab
 }
 
 function replaces({ value, isSetUp }: LaterWrite, held: Abstract): boolean {
-  return !isSetUp && !sameAbstract(value, held);
+  return !isSetUp && value !== TALLIED && !sameAbstract(value, held);
 }
 
 /** `this` stands for every instance of a class. A write to one instance or subclass leaves the others with the first value. */
@@ -188,24 +190,33 @@ function inherits(program: Program, instance: InstanceValue, parent: InstanceVal
 
 function valuesWritten(program: Program, unit: FileUnit, place: WritePlace, name: string): readonly Abstract[] {
   if (place.by === 'call') {
-    const isWritten = projectCallees(program, { unit, call: place.call }).some((fn) =>
-      writesThrough(fn.unit, fn.unit.function(fn.function)?.parameters[place.position]?.value, name),
+    return projectCallees(program, { unit, call: place.call }).flatMap((fn) =>
+      writesThrough(fn.unit, fn.unit.function(fn.function)?.parameters[place.position]?.value, name).map((inner) =>
+        isTally(program, fn.unit, inner, name) ? TALLIED : WRITTEN_ELSEWHERE,
+      ),
     );
-    return isWritten ? [WRITTEN_ELSEWHERE] : [];
   }
+  if (isTally(program, unit, place, name)) return [TALLIED];
   if (place.by !== 'merge') return [place.value === undefined ? WRITTEN_ELSEWHERE : program.evaluate({ unit, id: place.value })];
   return place.sources.map((id) => program.property(program.evaluate({ unit, id }), name)).filter(({ is }) => is !== 'undefined');
 }
 
-/** Whether a function writes the member `name` of its parameter, or something inside that member. */
-function writesThrough(unit: FileUnit, parameter: ValueId | undefined, name: string): boolean {
+function isTally(program: Program, unit: FileUnit, place: WritePlace, name: string): boolean {
+  if (place.by !== 'assignment') return false;
+  const isOtherName = (key: Abstract): boolean => key.is === 'constant' && String(key.value) !== name;
+  const namesOthers = (id: ValueId): boolean => possibleValuesOf(program.evaluate({ unit, id })).every(isOtherName);
+  return place.onlyUpdates === true || (place.key !== undefined && namesOthers(place.key));
+}
+
+/** Where a function writes the member `name` of its parameter, or something inside that member. */
+function writesThrough(unit: FileUnit, parameter: ValueId | undefined, name: string): readonly WritePlace[] {
   const isInside = ({ target, name: written = name }: WritePlace): boolean => {
     let [object, key] = [target, written];
     for (let step = unit.value(object); step?.kind === 'member'; step = unit.value(object))
       [object, key] = [step.object, typeof step.property === 'string' ? step.property : name];
     return key === name && rootOf(unit.facts, object, ['default', 'choice']) === parameter;
   };
-  return [...writePlacesIn(unit).values()].some((places) => places.some((place) => place.by !== 'call' && isInside(place)));
+  return [...writePlacesIn(unit).values()].flatMap((places) => places.filter((place) => place.by !== 'call' && isInside(place)));
 }
 
 /** `@Value('orders.url') base = 'http://localhost'`. A validator writes nothing, but a library may fill an instance that no `new` makes. */

@@ -1,6 +1,6 @@
 /** Lists, from syntax alone, the places that may write a member. `later-writes.ts` decides whose member it is. */
 import { objectHelpers } from '../../catalog/index.ts';
-import type { CallEvent, ValueId } from '../../extract/file-facts.ts';
+import type { CallEvent, ValueId, WriteEvent } from '../../extract/file-facts.ts';
 import { argumentIds } from '../ir/calls.ts';
 import { functionBody } from '../ir/enclosing.ts';
 import { returnedIds } from '../ir/exits.ts';
@@ -14,7 +14,15 @@ import { defineLocalQuery } from '../query/query.ts';
 import { moduleBaseName } from './name.ts';
 
 export type WritePlace = { readonly target: ValueId; readonly name?: string } & (
-  | { readonly by: 'assignment'; readonly value: ValueId | undefined; readonly isTopLevel: boolean }
+  | {
+      readonly by: 'assignment';
+      readonly value: ValueId | undefined;
+      readonly isTopLevel: boolean;
+      /** The key, if it is computed. */
+      readonly key?: ValueId;
+      /** Under a computed key, it works on what a member holds, as `stats[kind]++` and `stats[kind].count = 1` do. */
+      readonly onlyUpdates?: boolean;
+    }
   /** A field of a subclass, which is the `target`. */
   | { readonly by: 'override'; readonly value: ValueId }
   | { readonly by: 'merge'; readonly call: CallEvent; readonly sources: readonly ValueId[] }
@@ -42,13 +50,21 @@ function* assignmentsIn(unit: FileUnit): Generator<WritePlace> {
     for (const { property, event, function: writer } of writes) {
       const kind = unit.function(writer)?.kind;
       const place = { by: 'assignment', target, value: event.value, isTopLevel: kind === 'module' } as const;
-      if (typeof property !== 'string') yield place;
+      if (typeof property !== 'string') yield { ...place, key: property, onlyUpdates: isUpdate(unit, event) };
       else if (kind !== 'constructor' || unit.value(target)?.kind !== 'this') yield { ...place, name: property };
     }
     // `settings[group][key] = value` may change any member of `settings`.
     for (let step = unit.value(target); step?.kind === 'member'; step = unit.value(step.object))
-      if (typeof step.property !== 'string') yield { by: 'assignment', target: step.object, value: undefined, isTopLevel: false };
+      if (typeof step.property !== 'string')
+        yield { by: 'assignment', target: step.object, value: undefined, isTopLevel: false, onlyUpdates: true };
   }
+}
+
+/** `stats[kind]++`, `delete stats[kind]`, or `stats[kind] = (stats[kind] ?? 0) + 1`. */
+function isUpdate(unit: FileUnit, { operator, value }: WriteEvent): boolean {
+  const sum = unit.value(value);
+  if (operator !== '=') return operator !== '||=';
+  return sum?.kind === 'binary' && sum.operator === '+' && unit.value(sum.right)?.kind === 'constant';
 }
 
 function* overridesIn(unit: FileUnit): Generator<WritePlace> {

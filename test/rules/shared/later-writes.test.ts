@@ -109,6 +109,45 @@ describe.each(USES)('a member that starts as $first', ({ rule, first, next, use,
   });
 });
 
+describe.each(['its own file', 'another file'])('a timeout of 0 beside counters that are written in %s', (where) => {
+  it.each([
+    ['stats[kind]++', true],
+    ['stats[kind] += amount', true],
+    ['delete stats[kind]', true],
+    ['stats[kind].count = amount', true],
+    ['((all) => { all[kind]++; })(stats)', true],
+    ['((all) => { all[kind] = amount; })(stats)', false],
+    ['stats[kind] ||= amount', false],
+    ['stats[kind] = amount', false],
+    ['stats.timeoutMs += amount', false],
+  ])('is reported beside %s: %s', async (change, expected) => {
+    const count = `export function count(kind, amount) { ${change}; }`;
+    const root = scratch({
+      'package.json': JSON.stringify({ dependencies: { axios: '^1.7.0' } }),
+      'src/stats.ts': `import axios from 'axios'; export const stats = { timeoutMs: 0, failed: 0 };
+        export const load = () => axios.get('https://rates.acme.dev', { timeout: stats.timeoutMs }); ${where === 'its own file' ? count : ''}`,
+      'src/count.ts': where === 'another file' ? `import { stats } from './stats'; ${count}` : '',
+    });
+    const { findings } = await analyse({ root });
+    expect(findings.some(({ rule }) => rule === 'require-timeout')).toBe(expected);
+  });
+});
+
+it.each([
+  ['stats[kind] = (stats[kind] ?? 0) + 1', true],
+  ["stats[kind ? 'done' : 'failed'] = Date.now()", true],
+  ["stats[kind ? 'timeoutMs' : 'failed'] = 5000", false],
+])('a timeout of 0 is reported if another file has %s: %s', async (change, expected) => {
+  const root = scratch({
+    'package.json': JSON.stringify({ dependencies: { axios: '^1.7.0' } }),
+    'src/stats.ts': `import axios from 'axios'; export const stats = { timeoutMs: 0, failed: 0 };
+      export const load = () => axios.get('https://rates.acme.dev', { timeout: stats.timeoutMs });`,
+    'src/count.ts': `import { stats } from './stats'; export function count(kind) { ${change}; }`,
+  });
+  const { findings } = await analyse({ root });
+  expect(findings.some(({ rule }) => rule === 'require-timeout')).toBe(expected);
+});
+
 describe('a timeout of 0 in a field of `this`', () => {
   it.each([
     ['class Fast extends Api { timeout = 500; } class Slow extends Api {} const all = [new Fast(), new Slow()];', true],
