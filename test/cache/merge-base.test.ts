@@ -72,8 +72,15 @@ describe('the merge base of --new-since', () => {
     }
   });
 
+  it('comes from the cache of a plain check if no call lacks a timeout', async () => {
+    const [root, cache] = [commitAll(scratch({ ...FILES, ...EDITS['a fixed client'] })), scratch()];
+    await run(root, 'check', '--cache-location', cache);
+    write(root, 'src/size.js', 'export const size = 1;\n');
+    expect((await since(root, '--cache-location', cache)).analyses).toBe(1);
+  });
+
   it.each([
-    ['other code', 1],
+    ['other code', 2],
     ['a fixed client', 1],
     ['a new fault', 2],
     ['a comment beside an old call', 2],
@@ -108,8 +115,8 @@ it.each([
   await run(root, 'check', ...cache);
   write(root, 'src/chosen.js', "export { api } from './client.js';\n");
   for (const flags of [cache, ['--no-cache']]) {
-    const { output } = await run(root, 'check', '--new-since', 'HEAD', '--fail-on', 'low', '--format', 'compact', ...flags);
-    expect([output.code, output.stdout.match(/^\S+:\d+(?=:\d+: .*uses a client)/gm)], flags.join()).toEqual([1, ['src/use.js:2']]);
+    const { output } = await run(root, 'check', '--new-since', 'HEAD', '--format', 'compact', ...flags);
+    expect([output.code, output.stdout.match(/^\S+:\d+(?=:\d+: .*uses a client)/gm)], flags.join()).toEqual([0, ['src/use.js:2']]);
   }
 });
 

@@ -26,8 +26,6 @@ export interface Tree {
 export interface RecordedAnalysis extends Analysis {
   /** What a `--new-since` run without a cache has read. With one, the cache notices a base that has the same inputs. */
   readonly inputs?: ReturnType<Recorder['inputs']>;
-  /** It is the stored result of a run without `--new-since`, which may report no calls. */
-  readonly isPlainRun?: true;
 }
 
 /** A session that loads the engine only on a cache miss. A cached analysis has no `sites`, so it cannot serve a review. */
@@ -62,11 +60,11 @@ async function analyseCached(
     const host = openHost();
     const open = (request: AnalysisRequest): ResultCache<Analysis> => new ResultCache(directory, host, keyOf(request, config));
     const cache = open(options);
-    const loadPlainRun = (): RecordedAnalysis | undefined => {
+    const loadPlainRun = (): Analysis | undefined => {
       if (needsNoCalls === undefined || (subset !== undefined && !acceptsWholeRun)) return undefined;
       const request = { ...wholeRun, reportCalls: false };
       const plain = open(request).load() ?? (request.hotspots === true ? undefined : open({ ...request, hotspots: true }).load());
-      return plain && needsNoCalls(plain) ? { ...plain, isPlainRun: true } : undefined;
+      return plain && needsNoCalls(plain) ? plain : undefined;
     };
     return {
       // The key does not say which commit is analysed.

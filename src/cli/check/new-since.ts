@@ -1,5 +1,4 @@
 /** `--new-since`: the findings of the merge base serve as a baseline. */
-import { isDeepStrictEqual } from 'node:util';
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { Baseline, newWriteNote, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
@@ -14,7 +13,6 @@ import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
 import { withCache, type CacheFlags } from './cached-engine.ts';
-import { isCall } from './new-calls.ts';
 import { changedSources, filesWithPartners, type CurrentRequest } from './partner-files.ts';
 import { searchOfBase } from './place-search.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
@@ -55,7 +53,7 @@ export async function findPreexisting(
   bases: readonly Snapshot[],
   current: SourcedAnalysis,
   request: CurrentRequest,
-  options: RuleSelection & CacheFlags & { readonly failOn?: string },
+  options: RuleSelection & CacheFlags,
   session: Session,
   answered: readonly string[] = [],
 ): Promise<Preexisting> {
@@ -74,7 +72,7 @@ export async function findPreexisting(
         : settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     // All paths, since a file may have moved into the given ones.
     const whole = { root, paths: [], ...(examples && { examples }) };
-    const needsNoCalls = (plain: Analysis): boolean => isPairedWithoutCalls(current, plain, changed, options.failOn);
+    const needsNoCalls = (plain: Analysis): boolean => isPairedWithoutCalls(current, plain);
     const analysis = isSame
       ? { ...current, fileSystem: base }
       : await analyseSelection(
@@ -122,19 +120,10 @@ export function newSinceNotes({ damaged, matches }: Paired, reported: readonly F
   ];
 }
 
-/**
- * Whether a plain run will do, although it lacks the findings at calls. It shows only which files relied on a client.
- * A call may have changed clients within such a file, so one that could fail the run needs its own partner.
- */
-function isPairedWithoutCalls({ findings }: Analysis, plain: Analysis, changed: ReadonlySet<string>, failOn: string | undefined): boolean {
+/** Whether a plain run will do. It lacks the findings at calls, and even a call in an unchanged file may have changed clients. */
+function isPairedWithoutCalls({ findings }: Analysis, plain: Analysis): boolean {
   const known = new Set(plain.findings.map(({ fingerprint }) => fingerprint));
-  const clients = plain.judgements.filter(({ usedIn }) => usedIn !== undefined);
-  const reliedOnClient = ({ location: { path }, related: [client] }: Finding): boolean =>
-    clients.some(({ location, usedIn }) => isDeepStrictEqual(location, client?.location) && usedIn?.includes(path) === true);
-  const isOldCall = (call: Finding): boolean =>
-    call.severity === 'low' && failOn !== 'low' && !changed.has(call.location.path) && reliedOnClient(call);
-  const isSettled = (finding: Finding): boolean => known.has(finding.fingerprint) || (isCall(finding) && isOldCall(finding));
-  return findings.filter(({ rule }) => rule === 'require-timeout').every(isSettled);
+  return findings.every(({ rule, fingerprint }) => rule !== 'require-timeout' || known.has(fingerprint));
 }
 
 /** Whether the base would answer every question of the current analysis alike. */

@@ -5,7 +5,6 @@ import { existsIn } from '../../discover/index.ts';
 import type { Version } from '../../engine/follow-edits.ts';
 import type { Reported } from '../../engine/traits.ts';
 import { matchRun, type Run } from '../baseline/match-run.ts';
-import { isCall } from './new-calls.ts';
 import type { AnalysedBase, Paired, Preexisting } from './new-since.ts';
 import { sourceReader } from './source-reader.ts';
 import { undecidedIn } from './undecided-in-base.ts';
@@ -32,9 +31,6 @@ export async function pairWithBase({ baseline, bases, damaged }: Preexisting, ru
   for (const base of bases) {
     for (const [now, before] of await follow(base, base.analysis.findings, run, unmatched(), taken, byEdits))
       matches.set(now, toEntry(before));
-    // A base from the cache of a plain run has no findings at calls. It serves only if all the current ones are old.
-    const oldCalls = base.analysis.isPlainRun ? unmatched().filter(isCall) : [];
-    for (const call of oldCalls) matches.set(call, toEntry(call));
     const earlier = (base.analysis.hotspots ?? []).map(asItem);
     for (const pairing of [inPlace, byEdits<Item>]) {
       const unpaired = questions.filter(({ fingerprint }) => !hotspots.has(fingerprint));
