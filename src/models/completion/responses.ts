@@ -1,7 +1,7 @@
 /** Whether a call runs before or after the handler sends its response. */
 import type { FunctionRef } from '../../link/callgraph/index.ts';
 import { Mentions } from '../../link/dataflow/index.ts';
-import { RESPONSE_PARAMETER, SENDS_RESPONSE, SUBSCRIPTION } from '../../link/heuristics/index.ts';
+import { HANDLER_PARAMETERS, RESPONSE_PARAMETER, SENDS_RESPONSE, SUBSCRIPTION } from '../../link/heuristics/index.ts';
 import {
   callsOnReceiver,
   callsWithin,
@@ -13,7 +13,6 @@ import {
   usesOfValue,
 } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Use, ValueId } from '../../link/ir/index.ts';
-import { variableNamesOf } from '../../link/values/index.ts';
 import { isAwaitedLater, lastOfChain } from '../calls/index.ts';
 
 /** Whether the response is sent from a callback of the call: `pool.query(…).then(() => response.send(…), next)`. */
@@ -76,13 +75,22 @@ export function readsResponse(unit: FileUnit, call: CallEvent): boolean {
   if (unit.callName(call) !== 'json' || call.arguments.length > 0) return false;
   const before = unit.callOf(unit.receiverId(call));
   if (before !== undefined) return unit.callName(before) === 'clone';
-  const isKept = (id: ValueId): boolean => variableNamesOf(unit, id).length > 0 || usesOfValue(unit, id).some(({ as }) => as !== 'return');
+  if (isOnOwnResponse(unit, call)) return false;
+  const isUsed = (id: ValueId): boolean => usesOfValue(unit, id).some(({ as }) => as !== 'return');
   // Reading gives a promise. `const sent = res.json()` and `res.json().status(200)` do not treat the result as one.
   const usesPromise = (use: Use): boolean => {
     if (use.as === 'object') return use.property === 'then' || use.property === 'catch';
-    return use.as === 'same' && unit.value(use.by)?.kind === 'awaited' ? isKept(use.by) : use.as !== 'return';
+    return use.as === 'same' && unit.value(use.by)?.kind === 'awaited' ? isUsed(use.by) : use.as !== 'return';
   };
   return !isReturned(call) && usesOfValue(unit, call.result).some(usesPromise);
+}
+
+/** Whether the receiver is the `res` of a function `(req, res)` that its file does not call, so that a framework may supply it. */
+function isOnOwnResponse(unit: FileUnit, call: CallEvent): boolean {
+  const fn = unit.function(call.function);
+  const [request, response] = fn?.parameters ?? [];
+  if (response?.value !== unit.receiverId(call) || !HANDLER_PARAMETERS.test([request?.name, response?.name].join())) return false;
+  return !unit.facts.calls.some(({ callee }) => callee === fn?.value);
 }
 
 /** The callbacks of a call and of the methods chained to it that run on success. */
