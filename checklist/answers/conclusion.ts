@@ -102,12 +102,13 @@ export function plannedActionsOf(context: RiskContext): readonly PlannedAction[]
 /** By number, without those of other services. A name in `usedBy` that is no known service may mean the reviewed one. */
 export function namedDependenciesOf(
   { file, reviewed }: RiskContext,
-  services: readonly { readonly name: string }[],
+  services: readonly { readonly name: string; readonly aliases?: readonly string[] | undefined }[],
 ): readonly NamedDependency[] {
   const { dependencies = [] } = file;
   const numbers = numbersOf(dependencies);
   const shortName = (name: string): string => name.slice(name.lastIndexOf('/') + 1).toLowerCase();
-  const isAmong = (known: typeof services, user: string): boolean => known.some(({ name }) => shortName(name) === shortName(user));
+  const isAmong = (known: typeof services, user: string): boolean =>
+    known.some(({ name, aliases = [] }) => [name, ...aliases].map(shortName).includes(shortName(user)));
   return dependencies
     .map(({ usedBy, ...entry }) => {
       const purposes = usedBy?.filter((use) => typeof use !== 'string') ?? [];
