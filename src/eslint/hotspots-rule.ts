@@ -1,7 +1,6 @@
 /** Hotspots have a rule of their own, so that they can warn where the rule that they ask about is an error. */
 import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { rules as registry } from '../../rules/registry.ts';
-import { escapeLogCommands } from '../base/log-commands.ts';
 import { chooseRules } from '../engine/index.ts';
 import { PLUGIN_PREFIX, ruleIdOf } from '../settings/index.ts';
 import type { RuleModule } from './create-rule.ts';
@@ -77,7 +76,7 @@ function hotspotsFor(
   const all = { ...Object.fromEntries(chosen.map(({ rule }) => [rule.id, {}])), ...setup.given };
   const wanted = rules.filter((id) => id in all);
   return hotspotsInProject({ file, setup: { ...setup, given: all, project } }, wanted).map(({ note, ...hotspot }) =>
-    note === undefined ? hotspot : { ...hotspot, question: `${hotspot.question} ${escapeLogCommands(note.replaceAll(/\p{Cc}/gu, ' '))}` },
+    note === undefined ? hotspot : { ...hotspot, question: `${hotspot.question} ${note.replaceAll(/\p{Cc}/gu, ' ')}` },
   );
 }
 

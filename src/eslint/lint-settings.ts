@@ -1,5 +1,6 @@
 import { rules } from '../../rules/registry.ts';
 import { InputError } from '../base/input-error.ts';
+import { escapeLogCommands } from '../base/log-commands.ts';
 import type { Repository } from '../engine/index.ts';
 import { layOver, type Settings } from '../settings/index.ts';
 
@@ -59,7 +60,7 @@ export function settingsFor({ settings: tree }: Repository, path: string, setup:
   if (problem !== undefined) throw new InputError(`${problem.path}:${problem.line}: ${problem.message}`);
   for (const note of tree.notes().filter((one) => !warned.has(one))) {
     warned.add(note);
-    process.emitWarning(note.replaceAll(/\p{Cc}/gu, '?'), 'FallaciesWarning');
+    process.emitWarning(escapeLogCommands(note.replaceAll(/\p{Cc}/gu, '?')), 'FallaciesWarning');
   }
   return withRuleOptions(settings, setup);
 }

@@ -1,10 +1,10 @@
 /** Shows the risks of `design-review.yml` at their cited code. */
 import type { ListedRisk } from '../../checklist/index.ts';
-import { escapeLogCommands } from '../base/log-commands.ts';
-import { RISKS_RULE, riskText, visible } from '../report/index.ts';
+import { RISKS_RULE, riskText } from '../report/index.ts';
 import type { RuleModule } from './create-rule.ts';
 import { setupOf } from './lint-settings.ts';
 import { lintedFile } from './linted-file.ts';
+import { visibleData } from './message-data.ts';
 import { pageUrl } from './page-url.ts';
 import { risksInFile } from './project/risks.ts';
 import { onProgram, UNUSABLE_INPUT } from './unusable-input.ts';
@@ -26,7 +26,7 @@ export const risksRule: RuleModule = {
       const { text, lines } = context.sourceCode;
       const file = lintedFile(context);
       for (const risk of risksInFile({ file, setup: setupOf({}, context.settings) }, text)) {
-        const data = { text: escaped(riskText(risk)), label: escaped(labelOf(risk)) };
+        const data = visibleData({ text: riskText(risk), label: labelOf(risk) });
         // Its places in this file are lost, so the report is about the file and underlines no code.
         if (risk.places.length === 0) context.report({ messageId: 'risk', data, loc: { start: FILE_START, end: FILE_START } });
         // Only the first line of a range is marked, so that a long one does not hide other reports.
@@ -43,8 +43,4 @@ export const risksRule: RuleModule = {
 /** The severity of an answered hotspot comes from the analysis, which this rule does not run. */
 function labelOf({ origin, severity, id }: ListedRisk): string {
   return origin === 'hotspot' ? `risk ${id}` : `${severity} risk ${id}`;
-}
-
-function escaped(text: string): string {
-  return escapeLogCommands(visible(text));
 }

@@ -24,7 +24,8 @@ export function onProgram(rule: string, context: RuleContext, run: () => void): 
       try {
         run();
       } catch (error) {
-        if (!(error instanceof InputError) || context.settings[FAIL_ON_SETTING] !== undefined) throw error;
+        if (!(error instanceof InputError)) throw error;
+        if (context.settings[FAIL_ON_SETTING] !== undefined) throw new InputError(escapeLogCommands(error.message));
         reportProblem(rule, context, error);
       }
     },
@@ -33,7 +34,7 @@ export function onProgram(rule: string, context: RuleContext, run: () => void): 
 
 function reportProblem(rule: string, context: RuleContext, { message }: InputError): void {
   const { sourceCode } = context;
-  const data = visibleData({ problem: escapeLogCommands(message.replaceAll(/\p{Cc}/gu, ' ')) });
+  const data = visibleData({ problem: message.replaceAll(/\p{Cc}/gu, ' ') });
   // ESLint drops these reports. Without them, `--fix` would delete the disable comments as unused.
   const places = disabledRanges(sourceCode, [rule]).flatMap(({ start }) => (start.line > sourceCode.lines.length ? [] : [start]));
   if (rule === (reporterIn(context) ?? rule)) places.push(FILE_START);

@@ -7,7 +7,7 @@ import { citedHost, existingLines } from '../../api/cited-host.ts';
 import type { Citations } from '../../citations/index.ts';
 import { createFileHost } from '../../discover/index.ts';
 import type { Revision } from '../../engine/index.ts';
-import { visible } from '../../report/index.ts';
+import { escaped } from '../message-data.ts';
 import type { Question } from '../question.ts';
 import { refreshIfDue, workspaceFor } from '../workspaces.ts';
 import { answersAt, today } from './answers.ts';
@@ -30,7 +30,7 @@ export function risksInFile(question: Question, text: string): readonly ListedRi
   const answers = answersAt(root);
   if (answers.problem !== undefined && !warned.has(answers)) {
     warned.add(answers);
-    process.emitWarning(`${visible(answers.problem)} (its risks are left out)`, 'FallaciesWarning');
+    process.emitWarning(`${escaped(answers.problem)} (its risks are left out)`, 'FallaciesWarning');
   }
   const { risks: recorded = [], items, hotspots = [] } = answers.file;
   // A number depends on the risks of other files too.
