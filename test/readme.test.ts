@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
@@ -28,6 +28,18 @@ it('its first command marks exactly what the comments of its example say', async
   const { findings } = await checkJson(scratch({ 'first.js': hazards }), ...argumentsOf(/^npx --no-install fallacies ([^#]+)/m));
   expect(claimed).toHaveLength(5);
   expect(findings.map(({ location, rule }) => `${location.start.line} ${rule}`)).toEqual(claimed);
+});
+
+it('its setting lets missing jitter pass, and still shows it', async () => {
+  const [, settings, file] = /`(\{.+require-jitter.+\})` in `(.+?)`/.exec(readme);
+  const root = scratch({
+    'load.js': `import retry from 'p-retry';
+export const load = (url) => retry(() => fetch(url, { signal: AbortSignal.timeout(9000) }), { retries: 3 });`,
+  });
+  const found = expect.stringContaining('require-jitter') as string;
+  expect(await fallacies(root, 'check')).toMatchObject({ code: 1, stdout: found });
+  writeFileSync(path.join(root, file), settings);
+  expect(await fallacies(root, 'check')).toMatchObject({ code: 0, stdout: found });
 });
 
 it("its command for a clone prints the tool's own checklist on one screen, with no recorded prose", async () => {

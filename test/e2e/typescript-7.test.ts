@@ -16,7 +16,7 @@ const block = (language: string, part: string): string =>
 
 it.each([
   { recipe: 'both compilers', install: '@typescript/native', config: 'tseslint.configs.base', hasTypescriptEslint: true },
-  { recipe: 'configs.parser', install: '--save-dev eslint\n', config: 'fallacies.configs.parser', hasTypescriptEslint: false },
+  { recipe: 'configs.parser', install: '--save-dev eslint\n', config: '[fallacies.configs.parser', hasTypescriptEslint: false },
 ])(
   "the manual's recipe with $recipe lints TypeScript and keeps tsc at 7",
   ({ install, config, hasTypescriptEslint }) => {
