@@ -31,7 +31,7 @@ it('its first command marks exactly what the comments of its example say', async
 });
 
 it('its setting lets missing jitter pass, and still shows it', async () => {
-  const [, settings, file] = /`(\{.+require-jitter.+\})` in `(.+?)`/.exec(readme);
+  const [, settings, file] = /`(\{.+require-jitter.+\})` in `(.+?)`/.exec(readme) ?? [];
   const root = scratch({
     'load.js': `import retry from 'p-retry';
 export const load = (url) => retry(() => fetch(url, { signal: AbortSignal.timeout(9000) }), { retries: 3 });`,
