@@ -35,6 +35,8 @@ export const OTHER_STAGE = heuristic(
   ['live', 'deployment'],
 );
 export const DEVELOPMENT_FLAG = heuristic(/^(?:is_?dev(?:elopment)?(?:_?(?:env|mode))?|__DEV__)$/i, ['isDev', '__DEV__'], ['isDevice']);
+/** An import of this name is trusted whatever defines it. */
+export const PLAIN_DEVELOPMENT_FLAG = heuristic(/^(?:isDev(?:elopment)?|IS_DEV(?:ELOPMENT)?|__DEV__)$/, ['isDev'], ['isDevMode']);
 /** A switch that is meant for a local run, whatever sets it. */
 export const NON_PRODUCTION_FLAG = heuristic(/^_*(is_?)?(dev|development|local|localhost|test)(_?(env|mode))?_*$/i, ['isDev'], ['device']);
 

@@ -8,6 +8,7 @@ import {
   NODE_ENV_NAME,
   NON_PRODUCTION_FLAG,
   OTHER_STAGE,
+  PLAIN_DEVELOPMENT_FLAG,
   PRODUCTION_STAGE,
   STAGE_SETTING_GETTER,
   STAGE_VARIABLE,
@@ -23,6 +24,7 @@ import { defineQuery } from '../query/query.ts';
 import { possibleValuesOf, type Ref } from './abstract.ts';
 import { callees } from './callee.ts';
 import { stringOf } from './constant-string.ts';
+import { fieldIn, fieldsOf } from './fields.ts';
 import { implementations } from './implementations.ts';
 import { laterWritesTo } from './later-writes.ts';
 import { importedExpression } from './modules.ts';
@@ -65,12 +67,21 @@ function byName(unit: FileUnit, id: ValueId, evidence: Evidence): false | undefi
 }
 
 function byDefinition(program: Program, unit: FileUnit, id: ValueId, evidence: Evidence): boolean | undefined {
-  const isFlag = isDevelopmentFlag(unit, id);
-  if (isFlag && unit.value(id)?.kind === 'import') return false;
+  if (unit.value(id)?.kind === 'import' && PLAIN_DEVELOPMENT_FLAG.test(keyAt(unit, id))) return false;
   const truths = definitionsOf(program, unit, id).map((one) => one && definitionInProduction(program, one.unit, one.id, evidence));
-  if (truths.length === 0 && isFlag) truths.push(false);
+  if (truths.length === 0 && isDevelopmentFlag(unit, id)) truths.push(flagInProduction(program, unit, id, evidence));
   const truth = truths.every((one) => one === truths[0]) ? truths[0] : undefined;
   return truth === undefined || mayBeReplaced(program, unit, id) ? undefined : truth;
+}
+
+/** The name of a flag decides only if the project does not define the member. */
+function flagInProduction(program: Program, unit: FileUnit, id: ValueId, evidence: Evidence): boolean | undefined {
+  const flag = unit.value(id);
+  if (flag?.kind !== 'member') return false;
+  const holder = { unit, id: flag.object };
+  const field = fieldIn(fieldsOf(program, holder), keyAt(unit, id))?.ref;
+  if (field !== undefined) return definitionInProduction(program, field.unit, field.id, evidence);
+  return program.evaluate(holder).is === 'instance' ? undefined : false;
 }
 
 const definitionInProduction = defineQuery(

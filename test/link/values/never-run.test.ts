@@ -45,6 +45,11 @@ const STAGE = `export const isProd = process.env.NODE_ENV === 'production';
   export function mirror(on) { flags.mirror = on; }
   export const vendor = { config: { env: process.env.PAYPAL_ENV ?? 'sandbox', isDev: !isProd || process.env.DEBUG === '1' } };
   export const own = { env: process.env.NODE_ENV };
+  export const isDevMode = process.env.APP_ENV !== 'production';
+  export const isDevEnv = process.env.APP_ENV === 'dev';
+  export const IS_DEV_MODE = process.env.DEV_MODE !== 'false';
+  export const appConfig = { isDevelopment: ['development', 'staging'].includes(process.env.APP_ENV), IS_OFFLINE: process.env.IS_OFFLINE };
+  export const serverConfig = new (class { isDev = ['development', 'staging'].includes(process.env.APP_ENV); })();
   export let switched = process.env.NODE_ENV === 'test';
   export function turnOn() { switched = true; }
   export function isProduction() { return isProd; }
@@ -58,6 +63,7 @@ const STAGE = `export const isProd = process.env.NODE_ENV === 'production';
 function skips(body: string, evidence?: Evidence): boolean {
   const text = `import config from 'config';
     import { current, flags, isLaptop, isLater, isMocked, isProd, isProduction, own, ping, Stage, switched, vendor } from './stage.ts';
+    import { appConfig, IS_DEV_MODE, isDevEnv, isDevMode, serverConfig } from './stage.ts';
     import * as stage from './stage.ts';
     class Desk {
       fixed = !isProd;
@@ -92,6 +98,8 @@ describe('a branch for development', () => {
     "config.env === 'development'",
     "config.get('NODE_ENV') === 'development'",
     'config.isDev',
+    'isDevEnv',
+    'appConfig.IS_OFFLINE',
     'process.env.IS_OFFLINE',
     "process.env.IS_LOCAL === 'true'",
     'process.env.LOCALSTACK_HOST',
@@ -151,6 +159,10 @@ describe('a branch for development', () => {
     ["process.env.VERCEL_ENV !== 'production'", 'stageName'],
     ["process.env.STAGE !== 'prod-eu'", 'stageName'],
     ["process.env.MODE === 'test'", 'stageName'],
+    ['isDevMode', 'stageName'],
+    ['IS_DEV_MODE', 'switchName'],
+    ['appConfig.isDevelopment', 'switchName'],
+    ['serverConfig.isDev', 'switchName'],
     ['isLocal', 'switchName'],
     ['settings.isDev', 'switchName'],
     ['vendor.config.isDev', 'switchName'],
