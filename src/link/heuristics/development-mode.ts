@@ -26,6 +26,8 @@ export const STAGE_SETTING_GETTER = heuristic(
   ['req.get', 'searchParams.get'],
 );
 export const PRODUCTION_STAGE = heuristic(/^prod/i, ['production', 'prod-eu'], ['staging']);
+/** What some products call production. */
+export const PRODUCTION_ALIAS = heuristic(/^(?:live|prd|deployment)(?![a-z])/i, ['live', 'deployment'], ['stg']);
 export const DEVELOPMENT_STAGE = heuristic(/^(?:dev(?:elop(?:ment)?)?|local(?:host)?)$/i, ['dev', 'LOCAL'], ['developer']);
 export const TEST_STAGE = heuristic(/^test(?:ing)?$/i, ['test'], ['staging']);
 /** A stage that is known not to be production, though it may be deployed. */

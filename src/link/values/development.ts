@@ -9,6 +9,7 @@ import {
   NON_PRODUCTION_FLAG,
   OTHER_STAGE,
   PLAIN_DEVELOPMENT_FLAG,
+  PRODUCTION_ALIAS,
   PRODUCTION_STAGE,
   STAGE_SETTING_GETTER,
   STAGE_VARIABLE,
@@ -32,7 +33,10 @@ import { calleeText, lastSegment, valueName } from './name.ts';
 import { isOwnSetting, keyAt, ownStageAt } from './own-settings.ts';
 import type { Program } from './program.ts';
 
-/** What may decide a test. Each level accepts those before it. Only `certain` may remove code; the others excuse one kind of fault. */
+/**
+ * What may decide a test. Each level accepts those before it, except that `hint` needs a known stage.
+ * Only `certain` may remove code; the others excuse one kind of fault.
+ */
 export const EVIDENCE = {
   /** The program's own stage says that the code is not deployed. */
   certain: 0,
@@ -107,7 +111,7 @@ function compared(program: Program, unit: FileUnit, test: Extract<Value, { kind:
   return operator.startsWith('!') ? not(same) : same;
 }
 
-/** Whether the setting has that value in production. A text that names no known stage, such as `live`, decides nothing. */
+/** Whether the setting has that value in production. A text that may name production, such as `live`, decides nothing. */
 function areEqual(program: Program, unit: FileUnit, setting: ValueId, constant: ValueId, evidence: Evidence): boolean | undefined {
   const literal = literalAt(unit, constant);
   if (literal === 'true') return isDevelopmentFlag(unit, setting) ? false : undefined;
@@ -118,11 +122,19 @@ function areEqual(program: Program, unit: FileUnit, setting: ValueId, constant: 
   const mayBeStage = STAGE_VARIABLE.test(lastSegment(keyAt(unit, read))) || unit.value(read)?.kind === 'import';
   const text = mayBeStage ? (stringOf(program, { unit, id: constant }) ?? '') : '';
   const isProduction = PRODUCTION_STAGE.test(text);
-  if (!isProduction && !OTHER_STAGE.test(text)) return undefined;
+  if (!isProduction && !OTHER_STAGE.test(text)) return namesCustomStage(program, { unit, id: read }, text, evidence) ? false : undefined;
   const isLenient = evidence !== EVIDENCE.certain;
   if (isLenient && isNamedAsStage(unit, read)) return isProduction;
   const stage = ownStageAt(program, { unit, id: read });
   return stage !== undefined && (isLenient || decidesEveryDeployment(stage, text)) ? isProduction : undefined;
+}
+
+/** `process.env.APP_ENV === 'stg'`, but not `order.stage === 'paid'` or `config.mode === 'cluster'`. */
+function namesCustomStage(program: Program, read: Ref, text: string, evidence: Evidence): boolean {
+  // Such a stage may be deployed, so it neither removes code nor makes a client a stand-in.
+  if (evidence === EVIDENCE.certain || evidence === EVIDENCE.hint || text === '' || PRODUCTION_ALIAS.test(text)) return false;
+  const stage = ownStageAt(program, read);
+  return stage !== undefined && stage !== 'mode';
 }
 
 /** Staging and previews are deployed too. They differ from production in `STAGE`, but by convention not in `NODE_ENV`. */

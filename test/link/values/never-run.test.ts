@@ -174,8 +174,19 @@ describe('a branch for development', () => {
     expect(levels.filter((evidence) => isSkipped(condition, evidence))).toEqual(levels.slice(EVIDENCE[level]));
   });
 
+  test.each(["process.env.APP_ENV === 'stg'", "process.env.NODE_ENV === 'docker'", "config.env === 'integration'"])(
+    'is behind the custom stage in %s only for addresses and certificates',
+    (condition) => {
+      expect(Object.values(EVIDENCE).filter((evidence) => isSkipped(condition, evidence))).toEqual([EVIDENCE.stageName, EVIDENCE.switchName]);
+    },
+  );
+
   test.each([
     "process.env.NODE_ENV === 'deployment'",
+    "process.env.STAGE === 'live'",
+    'process.env.STAGE === order.stage',
+    "order.stage === 'stg'",
+    "config.mode === 'cluster'",
     "process.env.DISABLE_EMULATOR === 'true'",
     'flags.mirror',
     'this.toggled',
