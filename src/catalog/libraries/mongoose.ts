@@ -111,7 +111,7 @@ export default {
       members: { ...mongodb.kinds.session.members },
     },
   },
-  traits: { setsTimestamps: true, savesArrayChanges: true, hasSchemaMethods: true, populatesDocuments: true },
+  traits: { setsTimestamps: true, savesArrayChanges: true, hasSchemaMethods: true, populatesDocuments: true, constructsWithId: true },
   implicitTransactionSwitch: 'transactionAsyncLocalStorage',
   misses,
   whenShared: [{

@@ -16,7 +16,7 @@ export default {
     DocumentType: { instance: 'document' },
     model, document, documents, query, queryOfMany, session,
   },
-  traits: { setsTimestamps: true, savesArrayChanges: true, populatesDocuments: true },
+  traits: { setsTimestamps: true, savesArrayChanges: true, populatesDocuments: true, constructsWithId: true },
   implicitTransactionSwitch: mongoose.implicitTransactionSwitch,
   misses: mongoose.misses,
   baseError: 'unknown',

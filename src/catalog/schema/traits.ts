@@ -12,6 +12,8 @@ export interface Traits {
   readonly hasSchemaMethods?: true;
   /** A query's `populate('field')` puts a document of another model in that field. */
   readonly populatesDocuments?: true;
+  /** A document has its id as soon as it is constructed, before any write. */
+  readonly constructsWithId?: true;
   /** An insert writes the id that it generates into the given object, unless the call or the client has the option `unless`. */
   readonly writesIdBack?: { readonly field: string; readonly unless: string };
   /** A Prisma schema declares its database and every unique key. */

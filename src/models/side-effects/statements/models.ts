@@ -4,6 +4,7 @@ import { classAround, fieldParameter, methodCalls, rootOf } from '../../../link/
 import {
   argument,
   argumentRef,
+  fieldsOf,
   possibleValuesOf,
   type Abstract,
   type CallRef,
@@ -30,6 +31,27 @@ export function modelClassOf(program: Program, { unit, call, frame }: CallRef): 
 
 /** The primary key of a call's TypeORM entity, which may be inherited. */
 export function primaryFieldsOf(program: Program, ref: CallRef, on: LibraryValue | undefined): readonly string[] {
+  return entityFieldsOf(program, ref, on)
+    .filter(({ decorators }) => decorators.some(({ unit, call }) => ['PrimaryColumn', 'PrimaryGeneratedColumn'].includes(unit.callName(call))))
+    .map(({ name }) => name);
+}
+
+/** Whether the entity's primary key is a `@PrimaryColumn()` that the database does not fill. */
+export function hasAssignedPrimaryKey(program: Program, ref: CallRef, on: LibraryValue | undefined): boolean {
+  const generates = ({ unit, call }: CallRef): boolean =>
+    unit.callName(call) === 'Generated' ||
+    call.arguments.flatMap(({ value: id }) => fieldsOf(program, { unit, id })).some(({ key }) => key === 'default' || key === 'generated');
+  return entityFieldsOf(program, ref, on).some(
+    ({ decorators }) => decorators.some(({ unit, call }) => unit.callName(call) === 'PrimaryColumn') && !decorators.some(generates),
+  );
+}
+
+interface EntityField {
+  readonly name: string;
+  readonly decorators: readonly CallRef[];
+}
+
+function entityFieldsOf(program: Program, ref: CallRef, on: LibraryValue | undefined): readonly EntityField[] {
   const entities = [modelClassOf(program, ref), argument(program, ref, 0), on?.creation && argument(program, on.creation, 0)];
   const { visited } = search(
     entities.filter((value) => value?.is === 'class'),
@@ -43,11 +65,10 @@ export function primaryFieldsOf(program: Program, ref: CallRef, on: LibraryValue
     },
   );
   return visited.flatMap(({ unit, class: model }) =>
-    (unit.class(model)?.fields ?? [])
-      .filter(({ decorators }) =>
-        decorators.some((id) => ['PrimaryColumn', 'PrimaryGeneratedColumn'].includes(unit.callName(unit.callOf(id)))),
-      )
-      .map(({ name }) => name),
+    (unit.class(model)?.fields ?? []).map(({ name, decorators }) => ({
+      name,
+      decorators: decorators.flatMap((id) => unit.callOf(id) ?? []).map((call) => ({ unit, call })),
+    })),
   );
 }
 
