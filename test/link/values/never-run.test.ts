@@ -177,7 +177,10 @@ describe('a branch for development', () => {
   test.each(["process.env.APP_ENV === 'stg'", "process.env.NODE_ENV === 'docker'", "config.env === 'integration'"])(
     'is behind the custom stage in %s only for addresses and certificates',
     (condition) => {
-      expect(Object.values(EVIDENCE).filter((evidence) => isSkipped(condition, evidence))).toEqual([EVIDENCE.stageName, EVIDENCE.switchName]);
+      expect(Object.values(EVIDENCE).filter((evidence) => isSkipped(condition, evidence))).toEqual([
+        EVIDENCE.stageName,
+        EVIDENCE.switchName,
+      ]);
     },
   );
 

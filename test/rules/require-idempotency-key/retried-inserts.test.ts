@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { raised } from '../../support/rules/raised.ts';
+import { findingsOf } from '../../support/run-case.ts';
 
 const MODELS = `import mongoose from 'mongoose'; import retry from 'p-retry'; import { DataSource } from 'typeorm';
   const Booking = mongoose.model('Booking', new mongoose.Schema({ room: String, guest: Object }));
@@ -20,4 +21,18 @@ it.each([
   ['a unique key', 'await retry(() => new Guest({ ...body, email: body.email }).save());', []],
 ])('asks about a retried insert that may have an id: %s', async (_name, code, expected) => {
   expect(await raised('require-idempotency-key', `${MODELS} app.post('/', async ({ body }) => { ${code} });`)).toEqual(expected);
+});
+
+it.each([
+  ['github: { id: { type: String, unique: true } }', 0],
+  ["'github.id': { type: String, unique: true }", 0],
+  ['github: new mongoose.Schema({ id: { type: String, unique: true } })', 0],
+  ['github: [{ id: { type: String, unique: true } }]', 0],
+  ['github: { id: { type: String, unique: false } }', 1],
+  ['github: { id: String }, gitlab: { id: { type: String, unique: true } }', 1],
+])('a retried insert of a nested id under the schema `%s` gives %i findings', async (fields, count) => {
+  const code = `import mongoose from 'mongoose'; import retry from 'p-retry';
+    const Member = mongoose.model('Member', new mongoose.Schema({ name: String, ${fields} }));
+    export const join = (name, id) => retry(() => Member.create({ name, github: { id } }));`;
+  expect(await findingsOf(new Map([['service.ts', code]]), { rules: ['require-idempotency-key'] })).toHaveLength(count);
 });

@@ -32,7 +32,9 @@ export function modelClassOf(program: Program, { unit, call, frame }: CallRef): 
 /** The primary key of a call's TypeORM entity, which may be inherited. */
 export function primaryFieldsOf(program: Program, ref: CallRef, on: LibraryValue | undefined): readonly string[] {
   return entityFieldsOf(program, ref, on)
-    .filter(({ decorators }) => decorators.some(({ unit, call }) => ['PrimaryColumn', 'PrimaryGeneratedColumn'].includes(unit.callName(call))))
+    .filter(({ decorators }) =>
+      decorators.some(({ unit, call }) => ['PrimaryColumn', 'PrimaryGeneratedColumn'].includes(unit.callName(call))),
+    )
     .map(({ name }) => name);
 }
 

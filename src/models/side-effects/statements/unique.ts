@@ -1,10 +1,10 @@
 /** Recognises inserts whose duplicate the store rejects or skips. */
-import { flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
+import { flowsTo, forwardSlice, search } from '../../../link/dataflow/index.ts';
 import { CONFLICT_METHOD, DUPLICATE_KEY_ERROR } from '../../../link/heuristics/index.ts';
-import { argumentIds, callsWithin, enclosing, enclosingCallbackCalls, operands } from '../../../link/ir/index.ts';
+import { argumentIds, arrayElements, callsWithin, enclosing, enclosingCallbackCalls, operands } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Span, Use, Value } from '../../../link/ir/index.ts';
 import { CONDITIONAL_INSERT, HANDLES_CONFLICT, schemaName, type Key } from '../../../link/sql/index.ts';
-import { argumentRef, fieldIn, fieldsOf, stringOf } from '../../../link/values/index.ts';
+import { argumentRef, fieldIn, fieldsOf, refKeys, stringOf } from '../../../link/values/index.ts';
 import type { CallRef, Field, LibraryValue, Program, Ref } from '../../../link/values/index.ts';
 import { continuationOf } from '../../completion/index.ts';
 import { isOnSchema, schemaOf } from './models.ts';
@@ -112,6 +112,24 @@ export function keysOfSchema(program: Program, schema: CallRef): readonly Key[] 
       isUncertain: optionOf(program, ref, 1, 'partialFilterExpression') !== undefined,
     })),
   ];
+}
+
+/** Whether one of these columns holds a unique field: `github: { id: { unique: true } }`, also in a list or a schema of its own. */
+export function hasNestedUniqueField(program: Program, schema: CallRef, columns: readonly string[]): boolean {
+  const fieldsIn = ({ call, ...place }: CallRef): readonly Field[] =>
+    call.arguments.slice(0, 1).flatMap(({ value: id }) => fieldsOf(program, { ...place, id }));
+  const partsOf = (ref: Ref): readonly Ref[] => {
+    const value = program.evaluate(ref);
+    const inner = value.is === 'library' && value.kind === 'schema' ? value.creation : undefined;
+    const fields = inner === undefined ? fieldsOf(program, ref) : fieldsIn(inner);
+    return [...fields.map((field) => field.ref), ...(arrayElements(ref.unit, ref.id) ?? []).map((id) => ({ ...ref, id }))];
+  };
+  const nested = fieldsIn(schema)
+    .filter(({ key }) => columns.includes(key.split('.', 1).join()))
+    .flatMap(({ key, ref }) => (key.includes('.') ? [ref] : partsOf(ref)));
+  return search(nested, { key: refKeys(), next: partsOf }).visited.some((ref) =>
+    isTrue(program, fieldIn(fieldsOf(program, ref), 'unique')?.ref),
+  );
 }
 
 export function callsOnSchema(program: Program, schema: CallRef, ...methods: readonly string[]): readonly CallRef[] {
