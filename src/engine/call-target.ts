@@ -58,6 +58,27 @@ export function shapeOf(file: SourceFile, call: CallEvent): string {
   return looseTarget(file, call).replace(PATH_VARIABLE, '<>');
 }
 
+/** The `method` option of a call, or `<>` if it is not a constant. Undefined for GET, which is the default. */
+export function methodOptionOf({ facts: { values } }: SourceFile, call: CallEvent): string | undefined {
+  const methods = call.arguments.flatMap(({ value: id }) => {
+    const options = values[id];
+    return (options?.kind === 'object' ? options.members : []).flatMap((member) => {
+      if (member.kind !== 'property' || member.key !== 'method') return [];
+      const method = values[member.value];
+      return [method?.kind === 'constant' ? String(method.value).toUpperCase() : '<>'];
+    });
+  });
+  return methods.find((method) => method !== 'GET');
+}
+
+/** `/today` for `api.get('/today')`. Undefined if the call does not read as a request to a path. */
+export function requestPathOf(file: SourceFile, call: CallEvent): string | undefined {
+  const describer = new Describer(file);
+  const callee = describer.value(call.callee);
+  const address = describer.address(call, callee);
+  return REQUEST.test(callee) && address.includes('/') ? address : undefined;
+}
+
 /** `visit.create()` or `query(INSERT_visits)`: a target without its client and variables, which change when a write moves to a helper. */
 export function writeTarget(file: SourceFile, call: CallEvent): string {
   const describer = new Describer(file);

@@ -2,7 +2,7 @@
 import type { Finding } from '../../rules/shared/core/finding.ts';
 import { identityOf, moveKey, pair, stemOf, type Baseline, type BaselineEntry, type Identity, type Matches } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
-import { moduleName } from './call-target.ts';
+import { moduleName, requestPathOf } from './call-target.ts';
 import { destinationOf, hasLost } from './departures.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
@@ -52,9 +52,13 @@ function hasLeft({ traits }: Identity, twins: readonly Identity[], finding: Find
   if (call === undefined) return hasLost(origin, traits.scope, file.text.slice(start.offset, end.offset));
   const [destination, opening] = [destinationOf(file, call), openingOf(file, call)];
   const isInScope = ({ span }: CallEvent): boolean => scopeAt(origin, span[0]) === traits.scope;
-  // A fix may also have edited the address.
+  // A fix may also have edited the address, or given its start to a client as the base URL.
+  const endsAlike = (other: CallEvent): boolean => {
+    const path = requestPathOf(origin, other);
+    return path !== undefined && destination.endsWith(path);
+  };
   const isAlike = (other: CallEvent): boolean =>
-    destinationOf(origin, other) === destination || (openingOf(origin, other) === opening && isInScope(other));
+    destinationOf(origin, other) === destination || (isInScope(other) && (openingOf(origin, other) === opening || endsAlike(other)));
   const remaining = origin.facts.calls.filter(isAlike);
   const twinsInScope = twins.filter((twin) => twin.traits?.scope === traits.scope);
   return remaining.length < twins.length && remaining.filter(isInScope).length < twinsInScope.length;

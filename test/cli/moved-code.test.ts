@@ -131,6 +131,26 @@ export const load = async () => await axios.get('https://${peer}.example', { htt
     expect(await reported(root)).toEqual([expect.stringMatching(/^b\.ts:/)]);
   });
 
+  it.each([
+    ['a request through a client with a base URL', "await api.get('/today');", ['b.ts:1']],
+    ['nothing else', '', []],
+    ['a request to another path', "await api.get('/yesterday');", []],
+    ['a look-up in a cache', "if (cache.get('today')) return;", []],
+  ])('judges a move that leaves a forwarding function with %s', async (_name, rest, expected) => {
+    const request = "import axios from 'axios'; export async function rates() { return await axios.get('https://rates.example/today'); }";
+    const root = scratch({ 'a.ts': request });
+    await fallacies(root, 'baseline');
+    write(root, 'b.ts', request);
+    write(
+      root,
+      'a.ts',
+      `import axios from 'axios'; import * as b from './b';
+const cache = new Map(), api = axios.create({ baseURL: 'https://rates.example', timeout: 900 });
+export async function rates() { ${rest} return await b.rates(); }`,
+    );
+    expect(await reported(root)).toEqual(expected);
+  });
+
   it('accepts no copy of moved code in a partial run, until it gets an entry of its own', async () => {
     const root = scratch({ 'a.ts': REST + FAULTY });
     await fallacies(root, 'baseline');
