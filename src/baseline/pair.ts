@@ -112,7 +112,7 @@ function sharesWrites(earlier: Identity, current: Identity): boolean {
 /** The call that was reported is now the only remote call of the helper that is reported. */
 function movedIntoHelper({ traits: before }: Identity, { traits: now }: Identity): boolean {
   if (before === undefined || before.generic === true) return false;
-  return now?.through?.some((inner) => inner === before.target || inner === before.shape) === true;
+  return now?.through?.includes(before.shape ?? before.target) === true;
 }
 
 function atEndpoint(item: Identity): Identity {

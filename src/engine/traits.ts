@@ -8,7 +8,7 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, endpointOf, shapeOf, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, endpointOf, methodOptionOf, shapeOf, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
@@ -140,12 +140,18 @@ function helperTraits(
   { location, onlyCall }: Reported,
   fileAt: FileAt,
 ): Pick<Traits, 'shape' | 'through'> {
-  const other = onlyCall && (onlyCall.path === location.path ? file : fileAt(onlyCall.path));
+  if (onlyCall === undefined) return {};
+  const other = onlyCall.path === location.path ? file : fileAt(onlyCall.path);
   const remote = other && callAt(other, onlyCall);
   if (other === undefined || remote === undefined) return {};
-  const [target, shape] = [hash([callTarget(other, remote).text]), hash([shapeOf(other, remote)])];
-  if (remote !== call) return { through: [...new Set([target, shape])] };
-  return shape === target ? {} : { shape };
+  const method = methodOptionOf(other, remote);
+  const parts = [shapeOf(other, remote), ...(method === undefined ? [] : [method])];
+  const [target, looped] = [hash([callTarget(other, remote).text]), hash([...parts, 'in a loop'])];
+  const shape = onlyCall.inLoop ? looped : hash(parts);
+  if (remote === call) return shape === target ? {} : { shape };
+  // A target shows neither a method nor a loop. The loop of the old call may have stayed behind, around the helper.
+  const isPlain = method === undefined && !onlyCall.inLoop;
+  return { through: [...new Set([shape, looped, ...(isPlain ? [target] : [])])] };
 }
 
 /** Makes indexes of the unreported calls of a file. Calls with equal keys are alike, and equal descriptions count once. */

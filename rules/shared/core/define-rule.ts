@@ -77,7 +77,7 @@ export type SiteVerdict<MessageId extends string> =
       readonly timeoutGroup?: TimeoutGroup;
       readonly usedIn?: readonly string[] | undefined;
       readonly cause?: Location | undefined;
-      readonly onlyCall?: Location | undefined;
+      readonly onlyCall?: Judgement['onlyCall'];
       /** Where one of these rules reports at one of these places, it speaks and this becomes a related note of it. */
       readonly yieldsTo?: YieldsTo;
     };

@@ -67,7 +67,7 @@ export interface Judgement extends Partial<MessageParts> {
   /** For 'breaks': the code in a helper that the fault goes back to. Findings with one cause are shown as one entry. */
   readonly cause?: Location;
   /** For 'breaks' in a transaction: the remote call that the statement leads to, if it leads to no other. */
-  readonly onlyCall?: Location;
+  readonly onlyCall?: Location & { readonly inLoop: boolean };
   /** For 'breaks': set if the rule has seen that money is at stake. */
   readonly stakes?: 'money';
   /** For 'breaks': nothing was seen to use the code, and `reason` says why. */
@@ -182,9 +182,9 @@ export interface Traits {
   readonly loose?: string;
   /** The loose target without a leading API version, if that differs. */
   readonly endpoint?: string;
-  /** For a remote call in a transaction: the loose target without the names of the ids in its path, if that differs. */
+  /** For a remote call in a transaction: the loose target without the names of its ids, with its method and loop, if that differs. */
   readonly shape?: string;
-  /** For a call of a helper in a transaction: the target and shape of its remote call, if it makes only one. */
+  /** For a call of a helper in a transaction: the targets and shapes that its only remote call may have had before it moved there. */
   readonly through?: readonly string[];
   /** The scope, route and target of similar calls in the file that have no finding. A list of 32 may be incomplete. */
   readonly clearedSites?: readonly string[];

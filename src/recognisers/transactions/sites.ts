@@ -1,11 +1,13 @@
 /** The transactions of a file, and the calls to other services in them. */
 import { callersOf } from '../../link/callgraph/index.ts';
-import { contains, isDropped, literalProperties, locate, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { contains, enclosing, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import {
+  arrayCallbackOf,
   awaitsUnresolved,
   callsRunNow,
   firstUnresolvedCall,
@@ -53,7 +55,7 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
     opened: locate(opening.ref.unit, opening.ref.call.span),
     calls: byStatement(
       body.calls,
-      calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, reached) })),
+      calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, body, reached) })),
     ),
     complete,
     ...(!complete && {
@@ -79,10 +81,29 @@ export function firstServiceCallIn(program: Program, unit: FileUnit, body: Body)
   });
 }
 
-function describeCall(program: Program, { unit, call }: CallRef, reached: Outgoing): LeavingCall {
+function describeCall(program: Program, { unit, call }: CallRef, body: Body, reached: Outgoing): LeavingCall {
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
-  const onlyCall = isOnlyCall(program, reached) && locate(reached.ref.unit, reached.ref.call.span);
+  const onlyCall = onlyCallOf(program, body, reached);
   return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }), ...(onlyCall && { onlyCall }) };
+}
+
+function onlyCallOf(program: Program, { at }: Body, reached: Outgoing): LeavingCall['onlyCall'] {
+  const { hops, ref } = reached;
+  const [inBody = false, ...inHelpers] = [...hops, ref].map((step) => runsInLoop(program, step, at));
+  const inHelper = inHelpers.includes(true);
+  // Of two loops, one may be new.
+  if ((inBody && inHelper) || !isOnlyCall(program, reached)) return undefined;
+  return { ...locate(ref.unit, ref.call.span), inLoop: hops.length === 0 ? inBody : inHelper };
+}
+
+/** Whether a loop or an array method repeats the call, or a callback around it. One around the whole transaction does not count. */
+function runsInLoop(program: Program, { unit, call }: CallRef, transaction: CallEvent): boolean {
+  for (let at: CallEvent | undefined = call; at !== undefined && at !== transaction; at = unit.passedTo(at.function)?.call) {
+    const callback = at.arguments[arrayCallbackOf(unit, at)?.index ?? -1];
+    if (callback !== undefined && program.evaluate({ unit, id: callback.value }).is === 'function') return true;
+    if (enclosing(unit, at).some(({ region }) => region.kind === 'loop')) return true;
+  }
+  return false;
 }
 
 /** Whether the helpers on the path to a remote call lead to no other, and to this one only once. */

@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { commitAll, write } from '../support/git-repository.ts';
+import { fallacies, reported } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const RULE = ['--rule', 'no-remote-call-in-transaction'];
+const request = (id: string, options = ''): string => `axios(\`https://pets.example/pets/\${${id}}\`, { timeout: 900, ${options} })`;
+const once = (id: string, options = ''): string => `await ${request(id, options)};`;
+const source = (statement: string, helper = ''): string => `import axios from 'axios'; import knex from 'knex';
+const db = knex({ client: 'pg' });
+async function load(id, ids) { ${helper} } async function one(id) { ${once('id')} }
+export const save = (pet, ids) => db.transaction(async (trx) => { await trx('pets').insert(pet); ${statement} });\n`;
+const GET = once('pet.id');
+const DELETE = "method: 'DELETE'";
+const LOAD = 'await load(pet.id, ids);';
+const LOOP = `for (const id of ids) ${once('id')}`;
+const MAP = `await Promise.all(ids.map((id) => ${request('id')}));`;
+
+describe('a call in a transaction that moves into a helper', () => {
+  it.each<[name: string, before: string, statement: string, helper: string, added: number]>([
+    ['unchanged', GET, LOAD, once('id'), 0],
+    ['with its method', once('pet.id', DELETE), LOAD, once('id', DELETE), 0],
+    ['and spells out GET', GET, LOAD, once('id', "method: 'get'"), 0],
+    ['with its loop', LOOP, LOAD, LOOP, 0],
+    ['without its loop', LOOP, 'for (const id of ids) await load(id);', once('id'), 0],
+    ['and gets a method', GET, LOAD, once('id', DELETE), 1],
+    ['and gets a method, with the same names', once('id'), LOAD, once('id', DELETE), 1],
+    ['and gets a loop', GET, LOAD, LOOP, 1],
+    ['and gets a second loop', LOOP, `for (const each of ids) ${LOAD}`, LOOP, 1],
+    ['and is mapped over a list', GET, LOAD, MAP, 1],
+    ['that another calls in a loop', GET, LOAD, 'for (const each of ids) await one(each);', 1],
+    ['that another maps over a list', GET, LOAD, 'await Promise.all(ids.map(one));', 1],
+  ])('%s', async (_name, before, statement, helper, added) => {
+    const root = commitAll(scratch({ 'a.js': source(before) }));
+    await fallacies(root, 'baseline');
+    write(root, 'a.js', source(statement, helper));
+    expect(await reported(root, ...RULE, '--no-baseline')).toHaveLength(1);
+    expect(await reported(root, ...RULE)).toHaveLength(added);
+    expect(await reported(root, ...RULE, '--no-baseline', '--new-since', 'HEAD')).toHaveLength(added);
+  });
+});
