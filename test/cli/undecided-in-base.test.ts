@@ -37,6 +37,11 @@ const LOADER = {
   'src/old.js':
     "import axios from 'axios'; import { options } from './options.js';\nexport const load = async () => await axios.get('https://a.example', options);\n",
 };
+/** If no code set a timeout, the base would have the finding already. */
+const WITHOUT_OPTIONS = {
+  'src/old.js': LOADER['src/old.js'],
+  'src/ping.js': "import axios from 'axios';\nexport const ping = async () => await axios.get('https://b.example', { timeout: 900 });\n",
+};
 const main = (code: string): Files => ({ 'src/main.js': `import express from 'express';\n${code}\nexpress().listen(3000);\n` });
 const USING = main("import { plots } from './old.js';\nawait plots();");
 /** Unused code is searched for only in a repository of some size. */
@@ -88,6 +93,7 @@ describe('a finding that a change elsewhere brings out', () => {
   it.each<[string, Files, Files]>([
     ['a hotspot', { ...PRISMA, ...example('') }, example(URL)],
     ['no module for the options', QUEUE, options('{}')],
+    ['no module for the options of a request', WITHOUT_OPTIONS, options('{}')],
     ['no environment file', PRISMA, example(URL)],
     [
       'no folder for the options',
@@ -128,6 +134,7 @@ describe('a finding that a change elsewhere brings out', () => {
       { ...RETRY, ...settling('await pay(order, keyed(order.id));') },
       settling('await pay(order, {});'),
     ],
+    ['a missing module disables the timeout', 'require-timeout', WITHOUT_OPTIONS, options('{ timeout: 0 }')],
     ['a missing module brings a payment into a retry', 'require-idempotency-key', RETRY, settling('await pay(order, {});')],
     [
       'an untraced default is removed',

@@ -8,13 +8,29 @@ import { isCall } from './new-calls.ts';
 import type { AnalysedBase } from './new-since.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
+/** The messages for a timeout that is not set. With the others, the value that fills the gap may be the fault: `{ timeout: 0 }`. */
+const MISSING_TIMEOUT: ReadonlySet<string> = new Set([
+  'call',
+  'letGo',
+  'client',
+  'callOnClient',
+  'notInUrl',
+  'wrapper',
+  'handshake',
+  'connectOnly',
+  'sharedConnection',
+  'madeAlike',
+  'takenOver',
+  'perhapsShared',
+]);
+
 /**
  * Those of these findings in unchanged files that the base could not decide, and that its own sources have once their gaps are filled.
  * An undecided site may well have had a timeout, so a finding that needs an edit of a source is new.
  * Only a timeout is a fault by its absence: for other rules, the value that fills a gap may be the fault.
  */
 export async function undecidedIn(base: AnalysedBase, findings: readonly Finding[], current: SourcedAnalysis): Promise<readonly Finding[]> {
-  const candidates = findings.filter((one) => one.rule === 'require-timeout' && !isCall(one) && !wasDecided(one, base.analysis));
+  const candidates = findings.filter((one) => lacksTimeout(one) && !isCall(one) && !wasDecided(one, base.analysis));
   if (candidates.length === 0) return [];
   const files = [...new Set(candidates.map(({ location }) => location.path))];
   const earlier = await base.inspect(files);
@@ -37,6 +53,10 @@ export async function undecidedIn(base: AnalysedBase, findings: readonly Finding
   const modules = undecided.flatMap(({ location }) => restoredFor(location));
   const filled = await base.inspect(files, (tree) => withGapsFilled(tree, current, modules));
   return undecided.filter(({ fingerprint }) => filled.findings.some((one) => one.fingerprint === fingerprint));
+}
+
+function lacksTimeout({ rule, messageId }: Finding): boolean {
+  return rule === 'require-timeout' && MISSING_TIMEOUT.has(messageId);
 }
 
 function wasDecided({ rule, location: { path, start } }: Finding, { judgements }: Analysis): boolean {
