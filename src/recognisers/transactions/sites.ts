@@ -99,7 +99,8 @@ function onlyCallOf(program: Program, { at }: Body, reached: Outgoing): LeavingC
 /** Whether a loop or an array method repeats the call, or a callback around it. One around the whole transaction does not count. */
 function runsInLoop(program: Program, { unit, call }: CallRef, transaction: CallEvent): boolean {
   for (let at: CallEvent | undefined = call; at !== undefined && at !== transaction; at = unit.passedTo(at.function)?.call) {
-    const callback = at.arguments[arrayCallbackOf(unit, at)?.index ?? -1];
+    const method = arrayCallbackOf(unit, at);
+    const callback = method && at.arguments[method.index];
     if (callback !== undefined && program.evaluate({ unit, id: callback.value }).is === 'function') return true;
     if (enclosing(unit, at).some(({ region }) => region.kind === 'loop')) return true;
   }
