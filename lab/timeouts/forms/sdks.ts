@@ -263,8 +263,8 @@ export const otherSdkForms: Forms = {
     ['@sendgrid/mail'],
     // The trials of one process would otherwise share that client, with its address and its timeout.
     `import { createRequire } from 'node:module'; Object.assign(globalThis, { require: createRequire(import.meta.url) });
-    delete require.cache[require.resolve('@sendgrid/mail')]; delete require.cache[require.resolve('@sendgrid/mail/src/mail')];
-    const sgMail = require('@sendgrid/mail');
+    const forget = () => { for (const name of ['@sendgrid/mail', '@sendgrid/mail/src/mail']) delete require.cache[require.resolve(name)]; };
+    forget(); const sgMail = require('@sendgrid/mail'); forget();
     sgMail.setApiKey('SG.dummy'); sgMail.client.setDefaultRequest('baseUrl', url + '/'); /*CODE*/;`,
     `sgMail.send(${MAIL})`,
   ),
