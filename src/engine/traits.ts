@@ -149,7 +149,7 @@ function helperTraits(
   const [target, looped] = [hash([callTarget(other, remote).text]), hash([...parts, 'in a loop'])];
   const shape = onlyCall.inLoop ? looped : hash(parts);
   if (remote === call) return shape === target ? {} : { shape };
-  // A target shows neither a method nor a loop. The loop of the old call may have stayed behind, around the helper.
+  // A target shows neither a method nor a loop. A call that loses its loop is no worse.
   const isPlain = method === undefined && !onlyCall.inLoop;
   return { through: [...new Set([shape, looped, ...(isPlain ? [target] : [])])] };
 }

@@ -1,6 +1,6 @@
 /** The transactions of a file, and the calls to other services in them. */
 import { callersOf } from '../../link/callgraph/index.ts';
-import { contains, enclosing, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
+import { contains, enclosing, enclosingCallbackCalls, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/index.ts';
@@ -93,12 +93,13 @@ function onlyCallOf(program: Program, { at }: Body, reached: Outgoing): LeavingC
   const inHelper = inHelpers.includes(true);
   // Of two loops, one may be new.
   if ((inBody && inHelper) || !isOnlyCall(program, reached)) return undefined;
-  return { ...locate(ref.unit, ref.call.span), inLoop: hops.length === 0 ? inBody : inHelper };
+  return { ...locate(ref.unit, ref.call.span), inLoop: inBody || inHelper };
 }
 
 /** Whether a loop or an array method repeats the call, or a callback around it. One around the whole transaction does not count. */
 function runsInLoop(program: Program, { unit, call }: CallRef, transaction: CallEvent): boolean {
-  for (let at: CallEvent | undefined = call; at !== undefined && at !== transaction; at = unit.passedTo(at.function)?.call) {
+  for (const at of [call, ...enclosingCallbackCalls(unit, call, 0)]) {
+    if (at === transaction) break;
     const method = arrayCallbackOf(unit, at);
     const callback = method && at.arguments[method.index];
     if (callback !== undefined && program.evaluate({ unit, id: callback.value }).is === 'function') return true;
