@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { startProgress } from '../../scripts/test-progress.mjs';
@@ -28,8 +28,8 @@ function checkout(files: Readonly<Record<string, string>>): string {
   return cwd;
 }
 
-function runIn(cwd: string, argv: readonly string[]) {
-  const env = { ...process.env, CI: '1', NO_COLOR: '1', CHROME_BIN: 'unused', FALLACIES_WHOLE_TABLES: '' };
+function runIn(cwd: string, argv: readonly string[], variables: Readonly<Record<string, string>> = {}) {
+  const env = { ...process.env, ...variables, CI: '1', NO_COLOR: '1', CHROME_BIN: 'unused', FALLACIES_WHOLE_TABLES: '' };
   const { status, stdout, stderr } = spawnSync(process.execPath, ['scripts/test.mjs', '--no-build', ...argv], {
     cwd,
     env,
@@ -61,6 +61,17 @@ it('leaves nothing out under --all, and fails skipped tests under --no-skip', ()
 
 it('runs a named file that it would leave out', () => {
   expect(npmTest(['test/rows.test.ts', 'test/slow.test.ts']).lines.at(-1)).toBe('22 passed, 0 failed');
+});
+
+it("leaves no temporary folder behind, and nothing in the user's cache", () => {
+  const cwd = checkout({
+    'test/rows.test.ts': testFile(`import { layOut } from './support/lay-out.ts';
+      import { write } from './support/git-repository.ts';
+      it('writes', () => { layOut({ 'a.ts': '' }); write(process.env.XDG_CACHE_HOME, 'result', ''); });`),
+  });
+  const outside = scratch();
+  expect(runIn(cwd, ['rows'], { TMPDIR: outside, TEMP: outside, XDG_CACHE_HOME: outside }).lines.at(-1)).toBe('1 passed, 0 failed');
+  expect(readdirSync(outside)).toEqual([]);
 });
 
 it('runs one row of each kind, or under --whole-tables every row of every file', () => {

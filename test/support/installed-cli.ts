@@ -8,7 +8,7 @@ import type { ProcessResult } from './dist-cli.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 
-// vitest.config.ts makes this directory anew for each run.
+// run-folder.ts makes this directory anew for each run.
 const { XDG_CACHE_HOME: runDirectory } = process.env;
 if (runDirectory === undefined) throw new Error('XDG_CACHE_HOME is not set');
 const directory = path.join(runDirectory, 'installed');

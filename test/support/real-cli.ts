@@ -18,7 +18,7 @@ function envFor(cwd: string, command: string | undefined): Record<string, string
   return answered.has(cwd) && (command === 'answer' || command === 'review') ? SHARING_ENV : GIT_ENV;
 }
 
-/** vitest.config.ts makes the directory anew for each run. Unbuilt sources share results only within a process. */
+/** run-folder.ts makes the directory anew for each run. Unbuilt sources share results only within a process. */
 export const SHARING_ENV = { ...GIT_ENV, FALLACIES_CACHE_LOCATION: path.join(process.env.XDG_CACHE_HOME, `worker-${process.pid}`) };
 
 /** Runs a command line in this process, with the real engine. */
