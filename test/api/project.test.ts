@@ -5,44 +5,13 @@ import { describe, expect, it } from 'vitest';
 import { analyse, buildReview, nodeAt, openWorkspace } from '../../src/api/index.ts';
 import type { Analysis } from '../../src/engine/result.ts';
 import { fetching } from '../support/git-repository.ts';
-import { readRepositories } from '../support/repositories.ts';
-import { sample } from '../support/sample.ts';
 import { scratch } from '../support/scratch.ts';
+import { inMemory, onDisk, SOURCES } from './projects.ts';
 
 const CALL = 'export const get = (url: string) => fetch(url);\n';
 const FILES = { 'package.json': '{"name":"shop"}', 'src/a.ts': CALL };
-const SOURCES = '**/*.{ts,tsx,mts,cts,js,jsx,mjs,cjs}';
 const reported = ({ findings }: Analysis) => findings.map(({ location }) => location.path);
 const warned = ({ warnings }: Pick<Analysis, 'warnings'>) => warnings.map((one) => `${one.path}: ${one.message}`);
-
-function inMemory(files: Record<string, string>, root = ''): Project {
-  const project = new Project({ useInMemoryFileSystem: true });
-  for (const [name, text] of Object.entries(files)) project.getFileSystem().writeFileSync(`${root}/${name}`, text);
-  project.addSourceFilesAtPaths(`/${SOURCES}`);
-  return project;
-}
-
-function onDisk(files: Record<string, string>, root = scratch(files)): Project {
-  const project = new Project();
-  project.addSourceFilesAtPaths(`${root}/${SOURCES}`);
-  return project;
-}
-
-// TypeScript and JavaScript, in one package and in several.
-const repositories = sample(readRepositories(path.resolve(import.meta.dirname, '../../fixtures/repositories')), ({ files }) =>
-  [...files.keys()].flatMap((name) => /\.[jt]s$|\/package\.json$/.exec(name) ?? []),
-);
-
-it.each(repositories)('a project of $name has the findings of its files', async (repository) => {
-  const files = Object.fromEntries(repository.files);
-  const { findings } = await analyse({ root: scratch(files), preset: 'all' });
-  expect(findings).not.toEqual([]);
-  for (const project of [onDisk(files), inMemory(files)]) {
-    const analysis = await analyse({ project, preset: 'all' });
-    expect([analysis.findings, analysis.warnings]).toEqual([findings, []]);
-    expect(findings.filter(({ location }) => nodeAt(project, location) === undefined)).toEqual([]);
-  }
-});
 
 describe.each([
   ['on disk', onDisk],

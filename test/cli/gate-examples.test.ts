@@ -1,0 +1,83 @@
+/** One example of each thing that a gate does with a change. The tables and properties behind them run with `--all`. */
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { LIMITS } from '../../src/discover/limits.ts';
+import { commitAll, fetching, write } from '../support/git-repository.ts';
+import { checkJson, fallacies, reported } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+import { CHARGE, declaration, HEAD, PROJECT, RULES } from '../support/several-writes.ts';
+
+const SINCE: readonly string[] = ['--new-since', 'HEAD'];
+const OLD: Readonly<Record<string, string>> = { 'package.json': '{}', 'old.js': fetching('old') };
+const options = (text: string): string => `export const options = ${text};\n`;
+
+it('shows an accepted retry again once a write is added to it', async () => {
+  const visit = 'await prisma.visit.create({ data: { guest } });';
+  const root = scratch({ ...PROJECT, 'src/admit.ts': HEAD + declaration('admit', 'loop', [visit]) });
+  await fallacies(root, 'baseline', ...RULES);
+  expect(await reported(root, ...RULES)).toEqual([]);
+  write(root, 'src/admit.ts', HEAD + declaration('admit', 'loop', [visit, CHARGE]));
+  const { code, stderr } = await fallacies(root, 'check', ...RULES);
+  expect([code, stderr]).toEqual([1, expect.stringContaining('is shown again because a write was added to it')]);
+});
+
+it('takes a moved and renamed function for old, and a fault beside it for new', async () => {
+  const root = commitAll(scratch(OLD));
+  rmSync(path.join(root, 'old.js'));
+  write(root, 'lib/moved.js', fetching('old').replace('load', 'read'));
+  write(root, 'new.js', fetching('new'));
+  expect(await reported(root, ...SINCE)).toEqual(['new.js:2']);
+});
+
+it('reports only the changed files under --changed', async () => {
+  const root = commitAll(scratch(OLD));
+  write(root, 'new.js', fetching('new'));
+  expect(await reported(root, '--changed', 'HEAD')).toEqual(['new.js:2']);
+});
+
+it('gives the same report with the cache of the merge base as without', async () => {
+  const [root, cache] = [commitAll(scratch(OLD)), ['--cache-location', scratch()]];
+  await fallacies(root, 'check', ...cache);
+  write(root, 'new.js', fetching('new'));
+  const report = await checkJson(root, ...SINCE, ...cache);
+  expect(report).toMatchObject({ findings: [{ location: { path: 'new.js' } }], summary: { preexisting: 1 } });
+  expect(report).toEqual(await checkJson(root, ...SINCE, '--no-cache'));
+});
+
+it('counts a finding as old if the merge base could not decide it', async () => {
+  const send = `import { Queue } from 'bullmq';
+import { options } from './options.js';
+const queue = new Queue('mail', { connection: options });
+export const send = async (mail) => await queue.add('send', mail);\n`;
+  const root = commitAll(scratch({ 'package.json': '{ "dependencies": { "bullmq": "^5.0.0" } }', 'send.js': send }));
+  write(root, 'options.js', options('{}'));
+  const { code, stderr } = await fallacies(root, 'check', ...SINCE);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('send.js:3 counts as old')]);
+});
+
+it('says why a finding on an unchanged line is new', async () => {
+  const load = `import axios from 'axios';
+import { options } from './options.js';
+export const load = () => axios.get('https://a.example/items', options);\n`;
+  const root = commitAll(scratch({ 'package.json': '{}', 'load.js': load, 'options.js': options('{ timeout: 3000 }') }));
+  write(root, 'options.js', options('{}'));
+  expect(await fallacies(root, 'check', ...SINCE)).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('This line is unchanged.') as unknown,
+  });
+});
+
+it('prints a command that accepts the failing file, after which the run passes', async () => {
+  const root = scratch(OLD);
+  await fallacies(root, 'baseline');
+  write(root, 'new.js', fetching('new'));
+  expect((await fallacies(root, 'check')).stdout).toContain('npx --no-install fallacies baseline new.js\n');
+  await fallacies(root, 'baseline', 'new.js');
+  expect((await fallacies(root, 'check')).code).toBe(0);
+});
+
+it('calls a run incomplete if it could not read a file', async () => {
+  const root = scratch({ 'package.json': '{}', 'one.js': options('1'), 'large.js': ' '.repeat(LIMITS.fileSize + 1) });
+  expect((await fallacies(root, 'check')).stdout).toMatch(/^Incomplete: .* 1 file was not checked in full\.$/m);
+});
