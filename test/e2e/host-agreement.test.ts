@@ -31,6 +31,13 @@ describe('the command line and ESLint agree', () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'), true)).toEqual([]);
   });
 
+  it('on a column that its own file also sets to a later time', async () => {
+    const name = 'no-wall-clock-ordering/stamp-filled-by-the-function.ts';
+    const directory = layOutCase(readCases(path.join(root, 'fixtures/rules')).find((one) => one.name === name)!);
+    expect(await unexplained(directory)).toEqual([]);
+    rmSync(directory, { recursive: true });
+  });
+
   // Each verdict of each rule, within one file and across files.
   const fixtures = sample(readCases(path.join(root, 'fixtures/rules')), ({ name, marks }) =>
     marks.map(({ rule, verdict }) => `${rule} ${verdict} ${path.extname(name) === '' ? 'folder' : 'file'}`),
