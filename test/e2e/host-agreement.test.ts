@@ -22,6 +22,9 @@ async function unexplained(directory: string, project = false): Promise<readonly
   ];
 }
 
+/** Only the whole program follows an interface, or the callers of a retrying wrapper, even within one file. */
+const NEED_WHOLE_PROGRAM = ['no-floating-publish/worker-starters.ts', 'require-idempotency-key/method-as-string.js'];
+
 describe('the command line and ESLint agree', () => {
   it('on the bundled service', async () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'))).toEqual([]);
@@ -33,7 +36,7 @@ describe('the command line and ESLint agree', () => {
 
   it('on a column that its own file also sets to a later time', async () => {
     const name = 'no-wall-clock-ordering/stamp-filled-by-the-function.ts';
-    const directory = layOutCase(readCases(path.join(root, 'fixtures/rules')).find((one) => one.name === name)!);
+    const directory = layOutCase(readCases(path.join(root, 'fixtures/rules')).find((one) => one.name === name));
     expect(await unexplained(directory)).toEqual([]);
     rmSync(directory, { recursive: true });
   });
@@ -45,7 +48,7 @@ describe('the command line and ESLint agree', () => {
 
   it.each(fixtures)('on $name', async (fixture) => {
     const directory = layOutCase(fixture);
-    const found = await unexplained(directory);
+    const found = await unexplained(directory, NEED_WHOLE_PROGRAM.includes(fixture.name));
     rmSync(directory, { recursive: true });
     expect(found).toEqual([]);
   });

@@ -16,6 +16,9 @@ const COMMANDS = [
 /** Formats wrap, escape and mark up a text, but keep its letters and digits. */
 const letters = (text: string) => text.replace(/<\/?code>|&#?\w+;/g, '').replace(/[^a-z\d]/gi, '');
 
+/** An entry for several calls says "Adjust it" in place of these. */
+const DIRECTION = /Raise the timeout if a healthy call can take longer\.|Lower it if your calls are much faster\./;
+
 /** For each output that prints a fix with notes, whether all its notes are there. */
 export async function adviceIn(files: ReadonlyMap<string, string>) {
   const root = scratch({ '.git/': '', ...Object.fromEntries(files) });
@@ -40,7 +43,9 @@ export async function adviceIn(files: ReadonlyMap<string, string>) {
     const printed = letters(text.replace(/<details[^>]* id="rule-[^]*/, ''));
     // The terminal lists the places of a caution in its own way.
     const partsOf = (words: string) => (output.endsWith('terminal') ? words.replace(/^At \S+:\d+, ./, '').split(/\S+:\d+/) : [words]);
-    const has = (words: string) => partsOf(words).every((part) => printed.includes(letters(part)));
+    const saysAdjust = output.endsWith('terminal') && printed.includes(letters('Adjust it to your slowest healthy call'));
+    const has = (words: string) =>
+      (saysAdjust ? words.split(DIRECTION) : [words]).flatMap(partsOf).every((part) => printed.includes(letters(part)));
     // An output may print one of several places that share a fix. One place's fix may be another's note.
     const isWhole = (action: string) =>
       known.some(({ fix, notes = [] }) => [fix, ...notes].some((text) => text.includes(action)) && [fix, ...notes].every(has));
