@@ -71,12 +71,13 @@ export function methodOptionOf({ facts: { values } }: SourceFile, call: CallEven
   return methods.find((method) => method !== 'GET');
 }
 
-/** `/today` for `api.get('/today')`. Undefined if the call does not read as a request to a path. */
+/** `/today` for `api.get('/today')` or `api.get('today')`, which a cache's look-up matches too. Undefined for other calls. */
 export function requestPathOf(file: SourceFile, call: CallEvent): string | undefined {
   const describer = new Describer(file);
   const callee = describer.value(call.callee);
   const address = describer.address(call, callee);
-  return REQUEST.test(callee) && address.includes('/') ? address : undefined;
+  if (!REQUEST.test(callee) || address === '') return undefined;
+  return address.includes('/') ? address : `/${address}`;
 }
 
 /** `visit.create()` or `query(INSERT_visits)`: a target without its client and variables, which change when a write moves to a helper. */

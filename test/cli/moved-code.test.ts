@@ -135,7 +135,8 @@ export const load = async () => await axios.get('https://${peer}.example', { htt
     ['a request through a client with a base URL', "await api.get('/today');", ['b.ts:1']],
     ['nothing else', '', []],
     ['a request to another path', "await api.get('/yesterday');", []],
-    ['a look-up in a cache', "if (cache.get('today')) return;", []],
+    ['a request whose path has no slash', "await api.get('today');", ['b.ts:1']],
+    ['a look-up in a cache', "if (cache.get('rates')) return;", []],
   ])('judges a move that leaves a forwarding function with %s', async (_name, rest, expected) => {
     const request = "import axios from 'axios'; export async function rates() { return await axios.get('https://rates.example/today'); }";
     const root = scratch({ 'a.ts': request });
