@@ -23,6 +23,22 @@ export type MessageId =
   | 'partial'
   | 'tooLong';
 
+/** The messages for a timeout that is not set. With the others, the value that is set may be the fault: `{ timeout: 0 }`. */
+export const MISSING_TIMEOUT: ReadonlySet<string> = new Set<MessageId>([
+  'call',
+  'letGo',
+  'client',
+  'callOnClient',
+  'notInUrl',
+  'wrapper',
+  'handshake',
+  'connectOnly',
+  'sharedConnection',
+  'madeAlike',
+  'takenOver',
+  'perhapsShared',
+]);
+
 const CLIENT = '`{callee}` creates a client with no timeout{paths}.';
 const CALLS_HANG = '{calls} can hang: {otherwise}.';
 

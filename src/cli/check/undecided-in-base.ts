@@ -1,4 +1,5 @@
 /** `--new-since`: a missing timeout is not new if the change only supplies what the rule needed to decide on old code. */
+import { MISSING_TIMEOUT } from '../../../rules/require-timeout/messages.ts';
 import type { Finding, Judgement } from '../../../rules/shared/core/finding.ts';
 import { overlaps } from '../../../rules/shared/core/overlaps.ts';
 import { createFileHost } from '../../discover/index.ts';
@@ -7,22 +8,6 @@ import type { Analysis } from '../../engine/result.ts';
 import { isCall } from './new-calls.ts';
 import type { AnalysedBase } from './new-since.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
-
-/** The messages for a timeout that is not set. With the others, the value that fills the gap may be the fault: `{ timeout: 0 }`. */
-const MISSING_TIMEOUT: ReadonlySet<string> = new Set([
-  'call',
-  'letGo',
-  'client',
-  'callOnClient',
-  'notInUrl',
-  'wrapper',
-  'handshake',
-  'connectOnly',
-  'sharedConnection',
-  'madeAlike',
-  'takenOver',
-  'perhapsShared',
-]);
 
 /**
  * Those of these findings in unchanged files that the base could not decide, and that its own sources have once their gaps are filled.
