@@ -22,8 +22,12 @@ async function unexplained(directory: string, project = false): Promise<readonly
   ];
 }
 
-/** Only the whole program follows an interface, or the callers of a retrying wrapper, even within one file. */
-const NEED_WHOLE_PROGRAM = ['no-floating-publish/worker-starters.ts', 'require-idempotency-key/method-as-string.js'];
+/** Only the whole program follows an interface or the callers of a retrying wrapper, or tells a stamp by its value, even within one file. */
+const NEED_WHOLE_PROGRAM = [
+  'no-wall-clock-ordering/stamp-filled-by-the-function.ts',
+  'no-floating-publish/worker-starters.ts',
+  'require-idempotency-key/method-as-string.js',
+];
 
 describe('the command line and ESLint agree', () => {
   it('on the bundled service', async () => {
@@ -34,10 +38,12 @@ describe('the command line and ESLint agree', () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'), true)).toEqual([]);
   });
 
-  it('on a column that its own file also sets to a later time', async () => {
+  it('on a column that the function stamps only given the whole program, since any file may make it a due time', async () => {
     const name = 'no-wall-clock-ordering/stamp-filled-by-the-function.ts';
     const directory = layOutCase(readCases(path.join(root, 'fixtures/rules')).find((one) => one.name === name));
-    expect(await unexplained(directory)).toEqual([]);
+    const { differences } = await compareHosts(directory, { analyse, plugin }, { project: false });
+    expect(new Set(differences.map(({ only }) => only))).toEqual(new Set(['cli']));
+    expect(await unexplained(directory, true)).toEqual([]);
     rmSync(directory, { recursive: true });
   });
 

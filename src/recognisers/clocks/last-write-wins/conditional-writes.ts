@@ -88,7 +88,7 @@ function guardsOwnStamp(program: Program, unit: FileUnit, { column, container, t
   const request = literalFieldsIn(unit).find((field) => field.value === container)?.container;
   const updates = literalProperties(unit, request).flatMap((option) => stringAt(unit, option.value) ?? []);
   const setsIt = updates.some((update) => growingColumns(`${update} WHERE key = ? AND ${text}`).some((one) => one.column === column));
-  return setsIt && mayBeWriteTime(program, unit, column);
+  return setsIt && mayBeWriteTime(program, column);
 }
 
 /** Matches Cassandra's `USING TIMESTAMP ?`, bound to a clock reading or to a record's write time. */
@@ -140,7 +140,7 @@ function guardsDocumentWrite(program: Program, unit: FileUnit, condition: QueryC
 /** Matches `updateOne({ id, ts: { $lt: Date.now() } }, { $set: { body, ts: Date.now() } })`. Without an id it would be a sweep. */
 function writesNewReading(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
   if (!literalProperties(unit, condition.container).some(({ key }) => isIdentifier(key))) return false;
-  if (!isWriteTime(condition.column) && !(isCurrentTime(program, unit, condition.value) && mayBeWriteTime(program, unit, condition.column)))
+  if (!isWriteTime(condition.column) && !(isCurrentTime(program, unit, condition.value) && mayBeWriteTime(program, condition.column)))
     return false;
   return queryCallsOf(program, unit, condition)
     .flatMap(({ span }) => valuesWrittenWithData(program, unit, condition.column, span))

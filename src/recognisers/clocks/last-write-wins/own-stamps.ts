@@ -32,7 +32,7 @@ export function decidingStamp(program: Program, unit: FileUnit, sql: string, par
     const overwritesData = assignments(sql).some(
       (part) => part.column !== column && !part.value.includes('+') && bound.some((one) => one.column === part.column),
     );
-    return comparesNow && overwritesData && comparesPlainly(sql, column) && mayBeWriteTime(program, unit, column);
+    return comparesNow && overwritesData && comparesPlainly(sql, column) && mayBeWriteTime(program, column);
   })?.column;
 }
 
@@ -60,12 +60,12 @@ export function ownStampOf(program: Program, unit: FileUnit, id: ValueId): OwnSt
     const name = words.at(-1);
     if (name === undefined) return undefined;
     const writes = unit.callsIn(scope.id).filter((call) => stampsKey(program, unit, read, call));
-    return writes.length > 0 && !words.some(namesPeriod) && mayBeWriteTime(program, unit, name) ? { name, writes } : undefined;
+    return writes.length > 0 && !words.some(namesPeriod) && mayBeWriteTime(program, name) ? { name, writes } : undefined;
   }
   const writes = sqlFieldsIn(program, unit)
     .filter(({ key, span, value: written }) => key === column && contains(scope.span, span) && isCurrentTime(program, unit, written))
     .flatMap(({ span }) => unit.facts.calls.filter((call) => call.span === span));
-  return column !== undefined && writes.length > 0 && mayBeWriteTime(program, unit, column) ? { name: column, writes } : undefined;
+  return column !== undefined && writes.length > 0 && mayBeWriteTime(program, column) ? { name: column, writes } : undefined;
 }
 
 /** After `get(key)` or `hget(key, 'at')`, matches `set(key, now)`, `hset(key, 'at', now)` and `hset(key, { at: now })`. */
@@ -94,15 +94,14 @@ function dropsSeconds(unit: FileUnit, call: CallEvent | undefined): boolean {
   return /^[^sx]+$/i.test(stringAt(unit, argumentIds(call).at(-1)) ?? '');
 }
 
-/** False for an expiry, a lease or a due time: by its name, or because the program also stores a time other than the present there. */
-export function mayBeWriteTime(program: Program, unit: FileUnit, column: string): boolean {
-  if (namesPeriod(column)) return false;
-  return !(program.files === undefined ? storesOtherTime(program, unit, column) : anyFileStoresOtherTime(program, column));
-}
-
-const anyFileStoresOtherTime = defineQuery(
-  (program: Program, column: string): boolean => someFile(program, (unit) => storesOtherTime(program, unit, column)),
-  { initial: true },
+/**
+ * False for an expiry, a lease or a due time: by its name, or because the program also stores a time other than the present there.
+ * Any file may do that, so it is also false without the whole program.
+ */
+export const mayBeWriteTime = defineQuery(
+  (program: Program, column: string): boolean =>
+    program.files !== undefined && !namesPeriod(column) && !someFile(program, (unit) => storesOtherTime(program, unit, column)),
+  { initial: false },
 );
 
 function namesPeriod(name: string): boolean {
