@@ -7,8 +7,11 @@ import { scopeAt } from './traits.ts';
 
 /** Whether a file has neither the function nor, in any formatting, the code of a finding. */
 export function hasLost(file: SourceFile, scope: string, code: string): boolean {
-  const keepsScope = file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
-  return !keepsScope && !significantTokens(file.text).join().includes(significantTokens(code).join());
+  return !keepsScope(file, scope) && !significantTokens(file.text).join().includes(significantTokens(code).join());
+}
+
+export function keepsScope(file: SourceFile, scope: string | undefined): boolean {
+  return file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
 }
 
 /** A URL stands for the call, since a fix may send the same request through another function. */

@@ -3,7 +3,7 @@ import type { Finding } from '../../rules/shared/core/finding.ts';
 import { identityOf, moveKey, pair, stemOf, type Baseline, type BaselineEntry, type Identity, type Matches } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { moduleName, requestPathOf } from './call-target.ts';
-import { destinationOf, hasLost } from './departures.ts';
+import { destinationOf, hasLost, keepsScope } from './departures.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 import { callsOf, openingOf, scopeAt, type FileAt } from './traits.ts';
@@ -18,7 +18,9 @@ export function withMoves({ entries }: Baseline, matches: Matches, findings: rea
     const [finding, origin, file] = [open.get(current), fileAt(entry.path), fileAt(current.path)];
     if (entry.path === current.path || finding === undefined || origin === undefined || file === undefined) return false;
     const twins = entries.filter((other) => isTwin(entry, other) && !departed.has(other));
-    const hasMoved = (isDistinctive(finding, file) || imports(origin, current.path)) && hasLeft(entry, twins, finding, origin, file);
+    // A function that stays, and does not use the new file, may have been fixed in any way.
+    const tookItsFunction = isDistinctive(finding, file) && !keepsScope(origin, entry.traits?.scope);
+    const hasMoved = (tookItsFunction || imports(origin, current.path)) && hasLeft(entry, twins, finding, origin, file);
     if (hasMoved) departed.add(entry);
     return hasMoved;
   };
@@ -58,7 +60,7 @@ function hasLeft({ traits }: Identity, twins: readonly Identity[], finding: Find
     return path !== undefined && destination.endsWith(path);
   };
   const isAlike = (other: CallEvent): boolean =>
-    destinationOf(origin, other) === destination || (isInScope(other) && (openingOf(origin, other) === opening || endsAlike(other)));
+    destinationOf(origin, other) === destination || endsAlike(other) || (isInScope(other) && openingOf(origin, other) === opening);
   const remaining = origin.facts.calls.filter(isAlike);
   const twinsInScope = twins.filter((twin) => twin.traits?.scope === traits.scope);
   return remaining.length < twins.length && remaining.filter(isInScope).length < twinsInScope.length;

@@ -152,6 +152,27 @@ export async function rates() { ${rest} return await b.rates(); }`,
     expect(await reported(root)).toEqual(expected);
   });
 
+  it.each([
+    ['a client that is called', 'rates', "api('/today')", ['b.ts:1']],
+    ['options', 'rates', "api.request({ url: '/today' })", ['b.ts:1']],
+    ['a wrapper', 'rates', "getJson('/today')", ['b.ts:1']],
+    ['an address from a setting', 'rates', 'api.get(`${process.env.RATES_URL}/today`)', ['b.ts:1']],
+    ['a client, under a new name', 'getRates', "api.get('/today')", ['b.ts:1']],
+    ['no request for that path, under another name', 'history', "api.get('/yesterday')", []],
+  ])('judges the old function in a new file, if its own file has %s', async (_name, name, call, expected) => {
+    const root = scratch({ 'a.ts': FAULTY });
+    await fallacies(root, 'baseline');
+    write(root, 'b.ts', FAULTY);
+    write(
+      root,
+      'a.ts',
+      `import axios from 'axios';
+const api = axios.create({ baseURL: 'https://rates.example', timeout: 900 }), getJson = (path) => api.get(path);
+export async function ${name}() { return await ${call}; }`,
+    );
+    expect(await reported(root)).toEqual(expected);
+  });
+
   it('accepts no copy of moved code in a partial run, until it gets an entry of its own', async () => {
     const root = scratch({ 'a.ts': REST + FAULTY });
     await fallacies(root, 'baseline');
