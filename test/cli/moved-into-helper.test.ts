@@ -7,13 +7,17 @@ const RULE = ['--rule', 'no-remote-call-in-transaction'];
 const request = (id: string, options = ''): string => `axios(\`https://pets.example/pets/\${${id}}\`, { timeout: 900, ${options} })`;
 const once = (id: string, options = ''): string => `await ${request(id, options)};`;
 const source = (statement: string, helper = ''): string => `import axios from 'axios'; import knex from 'knex';
+import pMap from 'p-map'; import pRetry from 'p-retry';
 const db = knex({ client: 'pg' });
-async function load(id, ids) { ${helper} } async function one(id) { ${once('id')} }
+async function load(id, ids, init) { ${helper} } async function one(id) { ${once('id')} }
 export const save = (pet, ids) => db.transaction(async (trx) => { await trx('pets').insert(pet); ${statement} });\n`;
 const GET = once('pet.id');
 const DELETE = "method: 'DELETE'";
 const LOAD = 'await load(pet.id, ids);';
 const LOOP = `for (const id of ids) ${once('id')}`;
+const LOAD_WITH_METHOD = `await load(pet.id, ids, { ${DELETE} });`;
+const withOptions = (options: string): string => `await axios(\`https://pets.example/pets/\${id}\`, ${options});`;
+const retried = (id: string): string => `await pRetry(() => ${request(id)});`;
 const MAP = `await Promise.all(ids.map((id) => ${request('id')}));`;
 
 describe('a call in a transaction that moves into a helper', () => {
@@ -28,8 +32,18 @@ describe('a call in a transaction that moves into a helper', () => {
     ['and gets a loop', GET, LOAD, LOOP, 1],
     ['that the transaction now calls in a loop', GET, 'for (const id of ids) await load(id);', once('id'), 1],
     ['that the transaction now maps over a list', GET, 'await Promise.all(ids.map((id) => load(id)));', once('id'), 1],
-    ['that schedules itself again', GET, LOAD, `${once('id')} setTimeout(load, 5000);`, 0],
+    ['that schedules itself again', GET, LOAD, `${once('id')} setTimeout(load, 5000);`, 1],
     ['and gets a second loop', LOOP, `for (const each of ids) ${LOAD}`, LOOP, 1],
+    ['and gets a second loop there', LOOP, LOAD, `for (const each of ids) ${LOOP}`, 1],
+    ['and is mapped by a library', GET, LOAD, `await pMap(ids, (id) => ${request('id')});`, 1],
+    ['that a library maps over a list', GET, LOAD, 'await pMap(ids, one);', 1],
+    ['and is retried', GET, LOAD, retried('id'), 1],
+    ['with its retry', retried('pet.id'), LOAD, retried('id'), 0],
+    ['and runs after a promise', GET, LOAD, `await Promise.resolve().then(() => ${request('id')});`, 0],
+    ['and is given a method', GET, LOAD_WITH_METHOD, withOptions('init'), 1],
+    ['and spreads a given method', GET, LOAD_WITH_METHOD, once('id', '...init'), 1],
+    ['and assigns a method', GET, LOAD, `const all = { timeout: 900 }; all.method = 'DELETE'; ${withOptions('all')}`, 1],
+    ['with its spread', once('pet.id', '...pet.init'), 'await load(pet.id, ids, pet.init);', once('id', '...init'), 0],
     ['and is mapped over a list', GET, LOAD, MAP, 1],
     ['that another calls in a loop', GET, LOAD, 'for (const each of ids) await one(each);', 1],
     ['that another maps over a list', GET, LOAD, 'await Promise.all(ids.map(one));', 1],

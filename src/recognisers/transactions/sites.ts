@@ -7,7 +7,6 @@ import { withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import {
-  arrayCallbackOf,
   awaitsUnresolved,
   callsRunNow,
   firstUnresolvedCall,
@@ -83,29 +82,28 @@ export function firstServiceCallIn(program: Program, unit: FileUnit, body: Body)
 
 function describeCall(program: Program, { unit, call }: CallRef, body: Body, reached: Outgoing): LeavingCall {
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
-  const onlyCall = onlyCallOf(program, body, reached);
+  const onlyCall = onlyCallOf(program, { unit, call: body.at }, reached);
   return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }), ...(onlyCall && { onlyCall }) };
 }
 
-function onlyCallOf(program: Program, { at }: Body, reached: Outgoing): LeavingCall['onlyCall'] {
+function onlyCallOf(program: Program, transaction: CallRef, reached: Outgoing): LeavingCall['onlyCall'] {
   const { hops, ref } = reached;
-  const [inBody = false, ...inHelpers] = [...hops, ref].map((step) => runsInLoop(program, step, at));
-  const inHelper = inHelpers.includes(true);
-  // Of two loops, one may be new.
-  if ((inBody && inHelper) || !isOnlyCall(program, reached)) return undefined;
-  return { ...locate(ref.unit, ref.call.span), inLoop: inBody || inHelper };
+  const loops = [...hops, ref].reduce((sum, step) => sum + loopsAround(program, step, transaction), 0);
+  const mayHaveGainedLoop = hops.length > 0 && loops > 1;
+  if (mayHaveGainedLoop || !isOnlyCall(program, reached)) return undefined;
+  return { ...locate(ref.unit, ref.call.span), inLoop: loops > 0 };
 }
 
-/** Whether a loop or an array method repeats the call, or a callback around it. One around the whole transaction does not count. */
-function runsInLoop(program: Program, { unit, call }: CallRef, transaction: CallEvent): boolean {
+/** Counts the loops around a call, and the calls that may repeat it as a callback. A callback around the transaction ends the search. */
+function loopsAround(program: Program, { unit, call }: CallRef, transaction: CallRef): number {
+  let loops = 0;
   for (const at of [call, ...enclosingCallbackCalls(unit, call, 0)]) {
-    if (at === transaction) break;
-    const method = arrayCallbackOf(unit, at);
-    const callback = method && at.arguments[method.index];
-    if (callback !== undefined && program.evaluate({ unit, id: callback.value }).is === 'function') return true;
-    if (enclosing(unit, at).some(({ region }) => region.kind === 'loop')) return true;
+    if (unit === transaction.unit && contains(at.span, transaction.call.span)) break;
+    const takesFunction = at.arguments.some(({ value: id }) => program.evaluate({ unit, id }).is === 'function');
+    if (takesFunction && !['then', 'catch', 'finally'].includes(unit.methodName(at))) loops += 1;
+    loops += enclosing(unit, at).filter(({ region }) => region.kind === 'loop').length;
   }
-  return false;
+  return loops;
 }
 
 /** Whether the helpers on the path to a remote call lead to no other, and to this one only once. */
