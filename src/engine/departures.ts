@@ -10,7 +10,7 @@ export function hasLost(file: SourceFile, scope: string, code: string): boolean 
   return !keepsScope(file, scope) && !significantTokens(file.text).join().includes(significantTokens(code).join());
 }
 
-export function keepsScope(file: SourceFile, scope: string | undefined): boolean {
+export function keepsScope(file: SourceFile, scope: string): boolean {
   return file.facts.functions.some(({ kind, span }) => kind !== 'module' && scopeAt(file, span[0]) === scope);
 }
 

@@ -2,7 +2,7 @@
 import type { Finding } from '../../rules/shared/core/finding.ts';
 import { identityOf, moveKey, pair, stemOf, type Baseline, type BaselineEntry, type Identity, type Matches } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
-import { moduleName, requestPathOf } from './call-target.ts';
+import { callTarget, moduleName, requestPathOf } from './call-target.ts';
 import { destinationOf, hasLost, keepsScope } from './departures.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
@@ -18,9 +18,7 @@ export function withMoves({ entries }: Baseline, matches: Matches, findings: rea
     const [finding, origin, file] = [open.get(current), fileAt(entry.path), fileAt(current.path)];
     if (entry.path === current.path || finding === undefined || origin === undefined || file === undefined) return false;
     const twins = entries.filter((other) => isTwin(entry, other) && !departed.has(other));
-    // A function that stays, and does not use the new file, may have been fixed in any way.
-    const tookItsFunction = isDistinctive(finding, file) && !keepsScope(origin, entry.traits?.scope);
-    const hasMoved = (tookItsFunction || imports(origin, current.path)) && hasLeft(entry, twins, finding, origin, file);
+    const hasMoved = isHandedOver(finding, origin, file) && hasLeft(entry, twins, finding, origin, file);
     if (hasMoved) departed.add(entry);
     return hasMoved;
   };
@@ -37,9 +35,17 @@ function isTwin(entry: Identity, other: Identity): boolean {
   return other.path === entry.path && other.rule === entry.rule && other.traits?.target === entry.traits?.target;
 }
 
-/** Unrelated code can read the same if it names no peer, as `fetch(url)` does, or is outside any named function, as most clients are. */
-function isDistinctive({ traits, location }: Finding, file: SourceFile): boolean {
-  return traits?.generic !== true && declarationAt(file.facts, location.start.offset) !== '';
+/** Whether the old file has given up the function around a finding, or only forwards to it. */
+function isHandedOver({ traits, location: { path, start } }: Finding, origin: SourceFile, file: SourceFile): boolean {
+  const name = declarationAt(file.facts, start.offset).split('.').at(-1) ?? '';
+  // Unrelated code can read the same if it is outside any named function, as most clients are, or names no peer, as `fetch(url)` does.
+  if (name === '') return imports(origin, path);
+  const scope = scopeAt(file, start.offset);
+  if (!keepsScope(origin, scope)) return traits?.generic !== true || imports(origin, path);
+  // A function that stays and does anything else may have been fixed, in any way.
+  const forwards = (call: CallEvent): boolean =>
+    scopeAt(origin, call.span[0]) === scope && callTarget(origin, call).text.includes(`.${name}(`);
+  return imports(origin, path) && origin.facts.calls.some(forwards);
 }
 
 function imports({ facts }: SourceFile, path: string): boolean {

@@ -122,6 +122,12 @@ export const load = async () => await axios.get('https://${peer}.example', { htt
     ['another request to the same address', user('getUser', ''), REST, user('removeUser', ", { method: 'DELETE' }")],
     ['an equal option for another peer', insecure('legacy'), REST, insecure('bank')],
     ['an equal client for another peer', based("const BASE = 'https://a.example';"), REST, based("import { BASE } from './bank';")],
+    [
+      'a copy in a file that the fixed one imports',
+      FAULTY,
+      `import { json } from './b';\n${FAULTY.replace(CALL, "json('/today')")}`,
+      FAULTY,
+    ],
     ['an equal call that names no peer', GENERIC, REST, GENERIC],
   ])('does not accept %s', async (_name, before, a, b) => {
     const root = scratch({ 'a.ts': before, 'bank.ts': "export const BASE = 'https://bank.example';\n" });
