@@ -58,20 +58,25 @@ export function shapeOf(file: SourceFile, call: CallEvent): string {
   return looseTarget(file, call).replace(PATH_VARIABLE, '<>');
 }
 
-/** The `method` option of a call, or `<>` if it is not a constant or may be set elsewhere. Undefined for GET, which is the default. */
+/** It is not a constant, or may be set elsewhere. */
+export const UNKNOWN_METHOD = '<>';
+
+/** The `method` option of a call. Undefined for GET, which is the default. */
 export function methodOptionOf({ facts: { values } }: SourceFile, call: CallEvent): string | undefined {
   const given = call.arguments.map(({ value: id }) => values[id]);
   const members = given.flatMap((options) => (options?.kind === 'object' ? options.members : []));
   const methods = members.flatMap((member) => {
     if (member.kind !== 'property' || member.key !== 'method') return [];
     const method = values[member.value];
-    return [method?.kind === 'constant' ? String(method.value).toUpperCase() : '<>'];
+    return [method?.kind === 'constant' ? String(method.value).toUpperCase() : UNKNOWN_METHOD];
   });
-  // `axios(url, init)`, but not `axios.post(url, body)`.
-  const options = values[call.callee]?.kind === 'member' ? undefined : given[1];
+  // `axios(url, init)` or `undici.request(url, init)`, but not `axios.post(url, body)`.
+  const callee = values[call.callee];
+  const namesMethod = callee?.kind === 'member' && callee.property !== 'fetch' && callee.property !== 'request';
+  const options = namesMethod ? undefined : given[1];
   const isWrittenInCall = options?.kind === 'object' && call.span[0] < options.span[0] && options.span[1] < call.span[1];
   const mayHideMethod = (options !== undefined && !isWrittenInCall) || members.some(({ kind }) => kind === 'spread');
-  return methods.find((method) => method !== 'GET') ?? (mayHideMethod ? '<>' : undefined);
+  return methods.find((method) => method !== 'GET') ?? (mayHideMethod ? UNKNOWN_METHOD : undefined);
 }
 
 /** `/today` for `api.get('/today')` or `api.get('today')`, which a cache's look-up matches too. Undefined for other calls. */

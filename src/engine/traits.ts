@@ -8,7 +8,7 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, endpointOf, methodOptionOf, shapeOf, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, endpointOf, methodOptionOf, shapeOf, UNKNOWN_METHOD, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
@@ -145,6 +145,7 @@ function helperTraits(
   const remote = other && callAt(other, onlyCall);
   if (other === undefined || remote === undefined) return {};
   const method = methodOptionOf(other, remote);
+  if (method === UNKNOWN_METHOD) return {};
   const parts = [shapeOf(other, remote), ...(method === undefined ? [] : [method])];
   const [target, looped] = [hash([callTarget(other, remote).text]), hash([...parts, 'in a loop'])];
   const shape = onlyCall.inLoop ? looped : hash(parts);

@@ -38,12 +38,13 @@ describe('a call in a transaction that moves into a helper', () => {
     ['and is mapped by a library', GET, LOAD, `await pMap(ids, (id) => ${request('id')});`, 1],
     ['that a library maps over a list', GET, LOAD, 'await pMap(ids, one);', 1],
     ['and is retried', GET, LOAD, retried('id'), 1],
-    ['with its retry', retried('pet.id'), LOAD, retried('id'), 0],
+    ['with its retry', retried('pet.id'), LOAD, retried('id'), 1],
+    ['and trades its retry for a loop', retried('pet.id'), LOAD, LOOP, 1],
     ['and runs after a promise', GET, LOAD, `await Promise.resolve().then(() => ${request('id')});`, 0],
     ['and is given a method', GET, LOAD_WITH_METHOD, withOptions('init'), 1],
     ['and spreads a given method', GET, LOAD_WITH_METHOD, once('id', '...init'), 1],
     ['and assigns a method', GET, LOAD, `const all = { timeout: 900 }; all.method = 'DELETE'; ${withOptions('all')}`, 1],
-    ['with its spread', once('pet.id', '...pet.init'), 'await load(pet.id, ids, pet.init);', once('id', '...init'), 0],
+    ['with a spread that now holds a method', once('pet.id', '...pet.init'), LOAD_WITH_METHOD, once('id', '...init'), 1],
     ['and is mapped over a list', GET, LOAD, MAP, 1],
     ['that another calls in a loop', GET, LOAD, 'for (const each of ids) await one(each);', 1],
     ['that another maps over a list', GET, LOAD, 'await Promise.all(ids.map(one));', 1],
@@ -54,5 +55,25 @@ describe('a call in a transaction that moves into a helper', () => {
     expect(await reported(root, ...RULE, '--no-baseline')).toHaveLength(1);
     expect(await reported(root, ...RULE)).toHaveLength(added);
     expect(await reported(root, ...RULE, '--no-baseline', '--new-since', 'HEAD')).toHaveLength(added);
+  });
+});
+
+describe('a call that moves into a helper, out of a transaction in a loop', () => {
+  const batch = (statement: string): string => `import axios from 'axios'; import pg from 'pg'; const pool = new pg.Pool();
+async function load(id) { ${once('id')} }
+export async function save(pets, ids) {
+  const client = await pool.connect();
+  for (const pet of pets) { await client.query('BEGIN'); ${statement} await client.query('COMMIT'); }
+}\n`;
+
+  it.each([
+    ['unchanged', 'await load(pet.id);', 0],
+    ['and gets a loop inside the transaction', 'for (const id of ids) await load(id);', 1],
+  ])('%s', async (_name, statement, added) => {
+    const root = scratch({ 'a.js': batch(GET) });
+    await fallacies(root, 'baseline');
+    write(root, 'a.js', batch(statement));
+    expect(await reported(root, ...RULE, '--no-baseline')).toHaveLength(1);
+    expect(await reported(root, ...RULE)).toHaveLength(added);
   });
 });

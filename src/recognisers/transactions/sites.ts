@@ -1,12 +1,13 @@
 /** The transactions of a file, and the calls to other services in them. */
 import { callersOf } from '../../link/callgraph/index.ts';
 import { contains, enclosing, enclosingCallbackCalls, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
-import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Span, ValueId } from '../../link/ir/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import {
+  arrayCallbackOf,
   awaitsUnresolved,
   callsRunNow,
   firstUnresolvedCall,
@@ -88,22 +89,27 @@ function describeCall(program: Program, { unit, call }: CallRef, body: Body, rea
 
 function onlyCallOf(program: Program, transaction: CallRef, reached: Outgoing): LeavingCall['onlyCall'] {
   const { hops, ref } = reached;
-  const loops = [...hops, ref].reduce((sum, step) => sum + loopsAround(program, step, transaction), 0);
-  const mayHaveGainedLoop = hops.length > 0 && loops > 1;
-  if (mayHaveGainedLoop || !isOnlyCall(program, reached)) return undefined;
-  return { ...locate(ref.unit, ref.call.span), inLoop: loops > 0 };
+  const repeaters = [...hops, ref].flatMap((step) => repeatersOf(program, step, transaction));
+  const mayHideNewLoop = repeaters.length > 1 || repeaters.includes('callback');
+  if (mayHideNewLoop || !isOnlyCall(program, reached)) return undefined;
+  return { ...locate(ref.unit, ref.call.span), inLoop: repeaters.length > 0 };
 }
 
-/** Counts the loops around a call, and the calls that may repeat it as a callback. A callback around the transaction ends the search. */
-function loopsAround(program: Program, { unit, call }: CallRef, transaction: CallRef): number {
-  let loops = 0;
+/** A loop or an array method repeats a call. Any other function that takes a callback may. */
+type Repeater = 'loop' | 'callback';
+
+/** What may repeat a call within the transaction. */
+function repeatersOf(program: Program, { unit, call }: CallRef, transaction: CallRef): readonly Repeater[] {
+  const isAroundTransaction = (span: Span): boolean => unit === transaction.unit && contains(span, transaction.call.span);
+  const found: Repeater[] = [];
   for (const at of [call, ...enclosingCallbackCalls(unit, call, 0)]) {
-    if (unit === transaction.unit && contains(at.span, transaction.call.span)) break;
+    if (isAroundTransaction(at.span)) break;
     const takesFunction = at.arguments.some(({ value: id }) => program.evaluate({ unit, id }).is === 'function');
-    if (takesFunction && !['then', 'catch', 'finally'].includes(unit.methodName(at))) loops += 1;
-    loops += enclosing(unit, at).filter(({ region }) => region.kind === 'loop').length;
+    if (takesFunction && !['then', 'catch', 'finally'].includes(unit.methodName(at)))
+      found.push(arrayCallbackOf(unit, at) ? 'loop' : 'callback');
+    for (const { region } of enclosing(unit, at)) if (region.kind === 'loop' && !isAroundTransaction(region.span)) found.push('loop');
   }
-  return loops;
+  return found;
 }
 
 /** Whether the helpers on the path to a remote call lead to no other, and to this one only once. */
