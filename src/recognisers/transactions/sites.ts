@@ -1,13 +1,12 @@
 /** The transactions of a file, and the calls to other services in them. */
 import { callersOf } from '../../link/callgraph/index.ts';
-import { contains, enclosing, enclosingCallbackCalls, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
-import type { CallEvent, FileUnit, Span, ValueId } from '../../link/ir/index.ts';
+import { contains, isDropped, literalProperties, locate } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, ValueId } from '../../link/ir/index.ts';
 import type { LeavingCall, TransactionSite } from '../../link/program-facts.ts';
 import { withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, effectOf, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, ParameterValue, Program } from '../../link/values/index.ts';
 import {
-  arrayCallbackOf,
   awaitsUnresolved,
   callsRunNow,
   firstUnresolvedCall,
@@ -30,6 +29,7 @@ import {
 import type { Outgoing, StepExclusion } from '../../models/summaries/index.ts';
 import type { Body } from './body.ts';
 import { fetchesUnderLock, holdsOnlyLock } from './exemptions.ts';
+import { onlyCallOf } from './only-call.ts';
 import { runsOnlyOutsideTransaction } from './optional.ts';
 import { bodiesIn, makesRemoteCallsItself, opensForCaller, parametersCalled } from './runners.ts';
 
@@ -85,46 +85,6 @@ function describeCall(program: Program, { unit, call }: CallRef, body: Body, rea
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
   const onlyCall = onlyCallOf(program, { unit, call: body.at }, reached);
   return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }), ...(onlyCall && { onlyCall }) };
-}
-
-function onlyCallOf(program: Program, transaction: CallRef, reached: Outgoing): LeavingCall['onlyCall'] {
-  const { hops, ref } = reached;
-  const repeaters = [...hops, ref].flatMap((step) => repeatersOf(program, step, transaction));
-  const mayHideNewLoop = repeaters.length > 1 || repeaters.includes('callback');
-  if (mayHideNewLoop || !isOnlyCall(program, reached)) return undefined;
-  return { ...locate(ref.unit, ref.call.span), inLoop: repeaters.length > 0 };
-}
-
-/** A loop or an array method repeats a call. Any other function that takes a callback may. */
-type Repeater = 'loop' | 'callback';
-
-/** What may repeat a call within the transaction. */
-function repeatersOf(program: Program, { unit, call }: CallRef, transaction: CallRef): readonly Repeater[] {
-  const isAroundTransaction = (span: Span): boolean => unit === transaction.unit && contains(span, transaction.call.span);
-  const found: Repeater[] = [];
-  for (const at of [call, ...enclosingCallbackCalls(unit, call, 0)]) {
-    if (isAroundTransaction(at.span)) break;
-    const takesFunction = at.arguments.some(({ value: id }) => program.evaluate({ unit, id }).is === 'function');
-    if (takesFunction && !['then', 'catch', 'finally'].includes(unit.methodName(at)))
-      found.push(arrayCallbackOf(unit, at) ? 'loop' : 'callback');
-    for (const { region } of enclosing(unit, at)) if (region.kind === 'loop' && !isAroundTransaction(region.span)) found.push('loop');
-  }
-  return found;
-}
-
-/** Whether the helpers on the path to a remote call lead to no other, and to this one only once. */
-function isOnlyCall(program: Program, { hops: [statement, ...inner], ref }: Outgoing): boolean {
-  if (statement === undefined) return true;
-  const leadsOut = (one: CallRef): boolean => outgoingOfCall(program, one, 'peers').length > 0;
-  const isAlone = ({ unit, call }: CallRef): boolean =>
-    !callsRunNow(unit, call.function).some(
-      (other) => other !== call && !contains(other.span, call.span) && leadsOut({ unit, call: other }),
-    );
-  return (
-    outgoingOfCall(program, statement, 'peers').length === 1 &&
-    [...inner, ref].every(isAlone) &&
-    !arePathsTruncated(program, statement, 'peers', runsOnlyOutsideTransaction)
-  );
 }
 
 /** The lock may be taken in the body, in a function that it calls, or in the wrapper that opens the transaction. */
