@@ -143,6 +143,7 @@ export const load = async () => await axios.get('https://${peer}.example', { htt
     ['a request to another path', "await api.get('/yesterday');", []],
     ['a request whose path has no slash', "await api.get('today');", ['b.ts:1']],
     ['a look-up in a cache', "if (cache.get('rates')) return;", []],
+    ['a look-up whose key is the path', "if (cache.get('today')) return;", ['b.ts:1']],
   ])('judges a move that leaves a forwarding function with %s', async (_name, rest, expected) => {
     const request = "import axios from 'axios'; export async function rates() { return await axios.get('https://rates.example/today'); }";
     const root = scratch({ 'a.ts': request });
@@ -176,6 +177,19 @@ export async function rates() { ${rest} return await b.rates(); }`,
 const api = axios.create({ baseURL: 'https://rates.example', timeout: 900 }), getJson = (path) => api.get(path);
 export async function ${name}() { return await ${call}; }`,
     );
+    expect(await reported(root)).toEqual(expected);
+  });
+
+  it.each([
+    ['forwards under another name', "import { rates as moved } from './lib/b'; export const rates = () => moved();", []],
+    ['forwards through an index file', "import { rates as moved } from './lib'; export const rates = () => moved();", ['lib/b.ts:1']],
+    ['has a route with another path', "import { rates } from './lib/b'; app.get('/rates', rates);", []],
+    ['has a route with the same path', "import { rates } from './lib/b'; app.get('/today', rates);", ['lib/b.ts:1']],
+  ])('judges a move out of a file that %s', async (_name, rest, expected) => {
+    const root = scratch({ 'a.ts': FAULTY, 'lib/index.ts': "export * from './b';" });
+    await fallacies(root, 'baseline');
+    write(root, 'lib/b.ts', FAULTY);
+    write(root, 'a.ts', rest);
     expect(await reported(root)).toEqual(expected);
   });
 

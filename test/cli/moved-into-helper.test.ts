@@ -7,16 +7,16 @@ const RULE = ['--rule', 'no-remote-call-in-transaction'];
 const request = (id: string, options = ''): string => `axios(\`https://pets.example/pets/\${${id}}\`, { timeout: 900, ${options} })`;
 const once = (id: string, options = ''): string => `await ${request(id, options)};`;
 const source = (statement: string, helper = ''): string => `import axios from 'axios'; import knex from 'knex';
-import pMap from 'p-map'; import pRetry from 'p-retry';
+import undici from 'undici'; import pMap from 'p-map'; import pRetry from 'p-retry';
 const db = knex({ client: 'pg' });
 async function load(id, ids, init) { ${helper} } async function one(id) { ${once('id')} }
-export const save = (pet, ids) => db.transaction(async (trx) => { await trx('pets').insert(pet); ${statement} });\n`;
+export const save = (pet, ids, id) => db.transaction(async (trx) => { await trx('pets').insert(pet); ${statement} });\n`;
 const GET = once('pet.id');
 const DELETE = "method: 'DELETE'";
 const LOAD = 'await load(pet.id, ids);';
 const LOOP = `for (const id of ids) ${once('id')}`;
 const LOAD_WITH_METHOD = `await load(pet.id, ids, { ${DELETE} });`;
-const withOptions = (options: string): string => `await axios(\`https://pets.example/pets/\${id}\`, ${options});`;
+const sentBy = (callee: string, id: string, rest = ''): string => `await ${callee}(\`https://pets.example/pets/\${${id}}\`${rest});`;
 const retried = (id: string): string => `await pRetry(() => ${request(id)});`;
 const MAP = `await Promise.all(ids.map((id) => ${request('id')}));`;
 
@@ -41,9 +41,24 @@ describe('a call in a transaction that moves into a helper', () => {
     ['with its retry', retried('pet.id'), LOAD, retried('id'), 1],
     ['and trades its retry for a loop', retried('pet.id'), LOAD, LOOP, 1],
     ['and runs after a promise', GET, LOAD, `await Promise.resolve().then(() => ${request('id')});`, 0],
-    ['and is given a method', GET, LOAD_WITH_METHOD, withOptions('init'), 1],
+    ['and is given a method', GET, LOAD_WITH_METHOD, sentBy('axios', 'id', ', init'), 1],
+    ['and undici is given a method', sentBy('undici.request', 'pet.id'), LOAD_WITH_METHOD, sentBy('undici.request', 'id', ', init'), 1],
+    [
+      'and globalThis.fetch is given a method',
+      sentBy('globalThis.fetch', 'pet.id'),
+      LOAD_WITH_METHOD,
+      sentBy('globalThis.fetch', 'id', ', init'),
+      1,
+    ],
+    [
+      'and post is given its body',
+      sentBy('axios.post', 'pet.id', ', pet'),
+      'await load(pet.id, ids, pet);',
+      sentBy('axios.post', 'id', ', init'),
+      0,
+    ],
     ['and spreads a given method', GET, LOAD_WITH_METHOD, once('id', '...init'), 1],
-    ['and assigns a method', GET, LOAD, `const all = { timeout: 900 }; all.method = 'DELETE'; ${withOptions('all')}`, 1],
+    ['and assigns a method', GET, LOAD, `const all = { timeout: 900 }; all.method = 'DELETE'; ${sentBy('axios', 'id', ', all')}`, 1],
     ['with a spread that now holds a method', once('pet.id', '...pet.init'), LOAD_WITH_METHOD, once('id', '...init'), 1],
     ['and is mapped over a list', GET, LOAD, MAP, 1],
     ['that another calls in a loop', GET, LOAD, 'for (const each of ids) await one(each);', 1],

@@ -38,7 +38,7 @@ describe('the command line and ESLint agree', () => {
     expect(await unexplained(path.join(root, 'fixtures/order-service'), true)).toEqual([]);
   });
 
-  it('on a column that the function stamps only given the whole program, since any file may make it a due time', async () => {
+  it('on a column that is set to the current time only if ESLint has the whole program, where it could be a due time', async () => {
     const name = 'no-wall-clock-ordering/stamp-filled-by-the-function.ts';
     const directory = layOutCase(readCases(path.join(root, 'fixtures/rules')).find((one) => one.name === name));
     const { differences } = await compareHosts(directory, { analyse, plugin }, { project: false });
