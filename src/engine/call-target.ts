@@ -58,7 +58,7 @@ export function shapeOf(file: SourceFile, call: CallEvent): string {
   return looseTarget(file, call).replace(PATH_VARIABLE, '<>');
 }
 
-/** It is not a constant, or may be set elsewhere. */
+/** Stands for an HTTP method that is not a constant, or may be set outside the call. */
 export const UNKNOWN_METHOD = '<>';
 
 /** The `method` option of a call. Undefined for GET, which is the default. */

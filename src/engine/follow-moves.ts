@@ -42,7 +42,7 @@ function isHandedOver({ traits, location: { path, start } }: Finding, origin: So
   if (name === '') return imports(origin, path);
   const scope = scopeAt(file, start.offset);
   if (!keepsScope(origin, scope)) return traits?.generic !== true || imports(origin, path);
-  // A function that stays and does anything else may have been fixed, in any way.
+  // A function that stays and does not call the new one may have been fixed, in any way.
   const forwards = (call: CallEvent): boolean =>
     scopeAt(origin, call.span[0]) === scope && callTarget(origin, call).text.includes(`.${name}(`);
   return imports(origin, path) && origin.facts.calls.some(forwards);
