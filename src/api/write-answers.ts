@@ -10,11 +10,8 @@ import { InputError } from '../base/input-error.ts';
 import { DISK } from '../discover/index.ts';
 import { ANSWERS_FILE, checkYamlLimits, findAnswersFile, readAnswersText } from './answers-file.ts';
 import { replaceFile } from './write-file.ts';
+import { withWriteLock } from './write-lock.ts';
 
-/** A lock that was not renewed for this long belongs to a process that died. */
-const STALE_LOCK_MS = 10_000;
-const LOCK_WAIT_MS = 60_000;
-const LOCK_POLL_MS = 100;
 const OWNER_WRITE = 0o200;
 
 /** Edits that depend on the file are given as a function, which is called while the lock is held. */
@@ -26,47 +23,11 @@ interface Original {
   readonly encode: Encoder;
 }
 
-const ignoreSignal = (): undefined => undefined;
-
 /** Applies the edits, creating the file if need be, and returns its name. Throws an `InputError` if they cannot be written. */
 export async function writeAnswers(root: string, edits: Edits): Promise<string> {
   const name = findAnswersFile(root) ?? ANSWERS_FILE;
-  const lockLost = new AbortController();
-  try {
-    const release = await acquireLock(path.join(root, name), lockLost);
-    try {
-      await rewrite(root, name, edits, lockLost.signal);
-    } finally {
-      if (!lockLost.signal.aborted) await release();
-    }
-  } catch (error) {
-    if (error instanceof InputError) throw error;
-    const { code, message } = error as NodeJS.ErrnoException;
-    const reason = code === 'ELOCKED' ? `another process holds ${name}.lock; delete it if none is running` : message;
-    throw new InputError(`${name} cannot be written: ${reason}`, { cause: error });
-  }
+  await withWriteLock(root, name, (lockLost) => rewrite(root, name, edits, lockLost));
   return name;
-}
-
-/** The library's own retries would also wait out errors that never pass, such as a read-only directory. */
-async function acquireLock(file: string, lockLost: AbortController): Promise<() => Promise<void>> {
-  const { default: lockfile } = await import('proper-lockfile');
-  // Node turns a limit on file size into an error, but the library's exit hook would die of the signal unless another listener has it.
-  if (process.platform !== 'win32' && !process.listeners('SIGXFSZ').includes(ignoreSignal)) process.on('SIGXFSZ', ignoreSignal);
-  const deadline = performance.now() + LOCK_WAIT_MS;
-  for (;;) {
-    try {
-      return await lockfile.lock(file, {
-        realpath: false,
-        stale: STALE_LOCK_MS,
-        update: 1000,
-        onCompromised: (error) => lockLost.abort(error),
-      });
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ELOCKED' || performance.now() > deadline) throw error;
-      await sleep(Math.random() * LOCK_POLL_MS);
-    }
-  }
 }
 
 async function rewrite(root: string, name: string, edits: Edits, lockLost: AbortSignal): Promise<void> {
