@@ -15,7 +15,7 @@ inputs:
     description: The lowest severity that fails the step (critical, high, medium, low), or never.
     default: medium
   fail-on-empty:
-    description: Whether to fail if no file was judged. A change without source files still passes.
+    description: Whether to fail even if the given paths hold only front-end code or tests. A repository without server code fails anyway.
     default: 'false'
   changed:
     description: A git ref, or auto to take the base from the event. Needs a checkout with fetch-depth 0. Annotate and fail only for findings that involve a file changed since then.
@@ -110,7 +110,7 @@ runs:
           if node -e 'process.exit(JSON.parse(fs.readFileSync(0)).runs[0].invocations[0].executionSuccessful ? 0 : 1)' < "$sarif"; then
             echo "sarif=$sarif" >> "$GITHUB_OUTPUT"
           else
-            echo "::warning::Nothing is uploaded: the recorded risks could not be read, and code scanning would close their alerts."
+            echo "::warning::Nothing is uploaded: some files or recorded risks could not be checked, and code scanning would close their alerts."
           fi
         elif [ "$INPUT_UPLOAD_SARIF" != false ]; then
           echo "::error::upload-sarif must be true or false"

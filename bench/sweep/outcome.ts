@@ -9,7 +9,7 @@ import { scratch } from '../speed/scratch.ts';
 export interface Outcome {
   readonly findings: readonly Finding[];
   readonly hotspots: readonly Hotspot[];
-  /** The internal faults, or why the process gave no report. */
+  /** The internal faults, what else makes the run incomplete, or why the process gave no report. */
   readonly faults: readonly string[];
   /** Absent if the process gave no report. */
   readonly cpuSeconds?: number;
@@ -19,6 +19,7 @@ interface Report {
   readonly findings?: readonly Finding[];
   readonly hotspots?: readonly Hotspot[];
   readonly warnings?: readonly InputWarning[];
+  readonly summary?: { readonly incomplete?: { readonly paths: readonly string[] }; readonly nothingJudged?: string };
   readonly looked?: { readonly warnings?: readonly InputWarning[] };
 }
 
@@ -34,9 +35,12 @@ export async function outcomeOf(checkout: string, command: keyof typeof FLAGS, r
   const contestant = { id: command, title: command, args, accepted: [0], cache: folder, counts: false };
   try {
     const { cpuSeconds } = await measure(contestant, root, folder, CAP_SECONDS);
-    const { findings = [], hotspots = [], warnings, looked } = JSON.parse(readFileSync(file, 'utf8')) as Report;
-    const internal = (warnings ?? looked?.warnings ?? []).filter((warning) => warning.internal);
-    return { findings, hotspots, faults: internal.map((warning) => `${command}: ${warning.path}: ${warning.message}`), cpuSeconds };
+    const { findings = [], hotspots = [], warnings, looked, summary } = JSON.parse(readFileSync(file, 'utf8')) as Report;
+    const unchecked = summary?.incomplete?.paths;
+    const causes = (warnings ?? looked?.warnings ?? []).filter((warning) => warning.internal ?? unchecked?.includes(warning.path));
+    const faults = causes.map((warning) => `${command}: ${warning.path}: ${warning.message}`);
+    if (unchecked?.length === 0) faults.push(`${command}: no file was judged: ${summary?.nothingJudged ?? ''}`);
+    return { findings, hotspots, faults, cpuSeconds };
   } catch (error) {
     return { findings: [], hotspots: [], faults: [error instanceof Error ? error.message : String(error)] };
   } finally {

@@ -13,7 +13,7 @@ const ofData = (data: object | undefined): string => (data === undefined ? '' : 
 
 const summarise: { readonly [M in Method]: (answer: Answers[M]) => string } = {
   readText: ofText,
-  readSource: ({ text, warning }) => `${ofText(text)} ${ofData(warning)}`,
+  readSource: ({ text, ...rest }) => `${ofText(text)} ${rest.warning === undefined ? '' : ofData(rest)}`,
   readData: ofData,
   isFile: String,
   isIgnored: String,

@@ -5,7 +5,11 @@ import { notCheckedClause, visible } from '../report/index.ts';
 import type { Io } from './io.ts';
 
 /** Why no file of these contexts was judged, where one that was not checked in full does not count. `paths` are those of the run. */
-export function whyEmptyRun(analysis: Analysis, contexts: readonly FileContext[], paths: readonly string[]): string | undefined {
+export function whyEmptyRun(
+  analysis: Pick<Analysis, 'files' | 'notJudged' | 'notCheckedInFull' | 'unreadPackages'>,
+  contexts: readonly FileContext[],
+  paths: readonly string[],
+): string | undefined {
   const incomplete = new Set(analysis.notCheckedInFull);
   const judged = analysis.files.filter((file) => file.judged && contexts.includes(file.context));
   if (judged.length === 0) return whyNothingJudged(analysis, contexts, paths);

@@ -15,7 +15,7 @@ export interface Io {
   /** Whether standard output is redirected to this open file. */
   readonly isStdout?: (descriptor: number) => boolean;
   /** All of standard input. Without a decoder, bytes that are no valid text throw an `InputError`. */
-  readonly readStdin: (decode?: (bytes: Buffer) => string) => Promise<string>;
+  readonly readStdin: (decode?: (bytes: Buffer) => string, stopAfterBytes?: number) => Promise<string>;
   /** The streams for prompts, if standard input and output are both a terminal. */
   readonly terminal?: () => Terminal | undefined;
   /** Today, YYYY-MM-DD, UTC. */

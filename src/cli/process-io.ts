@@ -43,11 +43,16 @@ function isStdout(descriptor: number): boolean {
   return file.dev === stdout.dev && file.ino === stdout.ino;
 }
 
-async function readStdin(decode?: (bytes: Buffer) => string): Promise<string> {
+async function readStdin(decode?: (bytes: Buffer) => string, stopAfterBytes = Infinity): Promise<string> {
   const chunks: Buffer[] = [];
+  let size = 0;
   // Bun 1.3 gives an empty stream for a redirected file, unless it is read as soon as it is opened.
-  if ('bun' in process.versions && fstatSync(0).isFile()) chunks.push(readFileSync(0));
-  else for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
+  const input = 'bun' in process.versions && fstatSync(0).isFile() ? [readFileSync(0)] : (process.stdin as AsyncIterable<Buffer>);
+  for await (const chunk of input) {
+    chunks.push(chunk);
+    size += chunk.length;
+    if (size > stopAfterBytes) break;
+  }
   const bytes = Buffer.concat(chunks);
   if (decode) return decode(bytes);
   const { decodeInput } = await import('./decode-input.ts');

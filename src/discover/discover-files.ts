@@ -15,6 +15,8 @@ export interface Discovery {
   readonly skipped: readonly SkippedFile[];
   /** Those asked for among the tracked packages that are taken for installed dependencies, though no package.json installs there. */
   readonly unreadPackages: readonly string[];
+  /** The directories that were asked for and cannot be listed. */
+  readonly unreadable: readonly string[];
   /** Directories that cannot be listed, and files that were asked for by name and have an unsupported type. */
   readonly warnings: readonly FileWarning[];
   /** What a user may expect to be read, and is not. Unlike a warning, a note fails no run. */
@@ -99,6 +101,7 @@ export function discoverFiles(host: DiskHost, request: DiscoveryRequest = {}): D
     selected: [...new Set([...files, ...unsaved])].filter((file) => chosen.has(file) && isOffered(file)),
     unmatched,
     skipped: skipped.filter(({ path }) => chosen.has(path)),
+    unreadable: tree.unreadable.filter((path) => chosen.has(path) && !ignored(path)),
     unreadPackages: tree.installed.filter((path) => installed.has(path) && !ignored(path)),
     warnings: [
       ...(host.project?.warnings ?? []),

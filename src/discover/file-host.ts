@@ -9,7 +9,7 @@ import { lineOfKey } from './key-line.ts';
 import type { KeyPath } from './key-line.ts';
 import { DISK, type FileSystem } from './file-system.ts';
 import { storedNamedFiles } from './stored-named-files.ts';
-import { whyUnread } from './limits.ts';
+import { limitedBytes, LimitError, LIMITS, whyUnread } from './limits.ts';
 import { locateFile, readNamedFile, stampOfNamedFile, type Located, type NamedFile } from './named-files.ts';
 import { Directories } from './directories.ts';
 import type { Directory, HiddenTest } from './directories.ts';
@@ -24,8 +24,8 @@ export interface FileWarning {
 
 export type SourceText =
   | { readonly text: string; readonly warning?: FileWarning }
-  /** `isNoCode`: it was read, and is binary or XML. */
-  | { readonly text?: undefined; readonly warning: FileWarning; readonly isNoCode?: true };
+  /** `isNoCode`: it is binary or XML. `start`: the beginning of a text that is too large. */
+  | { readonly text?: undefined; readonly warning: FileWarning; readonly isNoCode?: true; readonly start?: string };
 
 /**
  * The files of one repository, read from disk. Paths are relative to the root, with forward slashes. What git ignores,
@@ -77,6 +77,8 @@ interface HostOptions {
   readonly forCitations?: boolean;
 }
 
+const NO_SUCH_FILE = 'there is no such file';
+
 export function createFileHost(
   root: string,
   { watch = false, fileSystem = DISK, isHidden, forCitations = false }: HostOptions = {},
@@ -92,7 +94,7 @@ export function createFileHost(
 
   function readBytes(file: string): Buffer | string {
     const real = directories.file(file);
-    if (real === undefined) return 'there is no such file';
+    if (real === undefined) return NO_SUCH_FILE;
     try {
       return fileSystem.read(place(real));
     } catch (error) {
@@ -155,8 +157,13 @@ export function createFileHost(
     isIgnored: (file) => directories.ignores(file),
     lineOf: (file, keys) => lineOfKey(file, readText(file) ?? '', keys),
     readSource(file) {
-      const bytes = readBytes(file);
-      return typeof bytes === 'string' ? { warning: { path: file, message: `left out: ${bytes}` } } : sourceText(file, decode(bytes));
+      const real = directories.file(file);
+      if (real === undefined) return { warning: { path: file, message: `left out: ${NO_SUCH_FILE}` } };
+      try {
+        return sourceText(file, decode(fileSystem.read(place(real))));
+      } catch (error) {
+        return unreadSource(file, error);
+      }
     },
     directory: list,
     locate: named(locateFile),
@@ -167,6 +174,28 @@ export function createFileHost(
       [...stamps].some(([file, seen]) => stamp(place(file)) !== seen) ||
       [...namedStamps].some(([file, seen]) => stampOfNamedFile(root, file) !== seen),
   };
+}
+
+/** A text that was never saved, under the size limit of files. */
+export function unsavedSource(file: string, text: string): SourceText {
+  try {
+    limitedBytes(file, text);
+    return { text };
+  } catch (error) {
+    return unreadSource(file, error);
+  }
+}
+
+/** Why a source was not read. The start of one that is too large may show that it is a video, or that it is generated. */
+function unreadSource(file: string, error: unknown): SourceText {
+  const warning = { path: file, message: `left out: ${whyUnread(error)}` };
+  if (!(error instanceof LimitError) || error.readStart === undefined) return { warning };
+  try {
+    const start = sourceText(file, decodeSource(error.readStart().subarray(0, LIMITS.startSize)));
+    return start.text === undefined ? start : { warning, start: start.text };
+  } catch {
+    return { warning };
+  }
 }
 
 function sourceText(file: string, decoded: Decoded): SourceText {

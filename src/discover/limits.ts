@@ -1,5 +1,5 @@
 /** The limits past which a file is refused. docs/reference/sources.md states them. */
-import { readFileSync, statSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { SETTINGS_SIZE } from '../base/settings-size.ts';
 
 const MIB = 2 ** 20;
@@ -17,6 +17,8 @@ export const LIMITS = {
   tomlSize: MIB,
   settingsSize: SETTINGS_SIZE,
   baselineSize: 32 * MIB,
+  /** Of a file that is too large, this much is read to tell what kind of file it is. */
+  startSize: 8 * 1024,
   gitIndexSize: 256 * MIB,
   yamlTokens: 500_000,
   nesting: 200,
@@ -25,11 +27,21 @@ export const LIMITS = {
 } as const;
 
 /** A file is past a limit. The message is a clause about it that quotes none of its content. */
-export class LimitError extends RangeError {}
+export class LimitError extends RangeError {
+  /** Reads at least the first `LIMITS.startSize` bytes of a file that is too large. */
+  readStart: (() => Buffer) | undefined;
+}
 
 /** Throws if a size is past its limit. */
-export function checkSize(size: number, limit: number): void {
-  if (size > limit) throw new LimitError(`it is larger than ${limit < MIB ? `${limit / 1024} KiB` : `${limit / MIB} MiB`}`);
+export function checkSize(size: number, limit: number, readStart?: () => Buffer): void {
+  if (size <= limit) return;
+  throw Object.assign(new LimitError(`it is larger than ${limit < MIB ? `${limit / 1024} KiB` : `${limit / MIB} MiB`}`), { readStart });
+}
+
+/** The bytes of a text that stands for a file, unless it is too large for its kind. */
+export function limitedBytes(file: string, text: string): Buffer {
+  checkSize(Buffer.byteLength(text), sizeLimit(file), () => Buffer.from(text.slice(0, LIMITS.startSize)));
+  return Buffer.from(text);
 }
 
 /** Throws if a depth is past the limit. */
@@ -47,8 +59,18 @@ export function sizeLimit(file: string): number {
 
 /** Reads a file, unless it is too large for its kind. */
 export function readLimited(file: string, limit = sizeLimit(file)): Buffer {
-  checkSize(statSync(file).size, limit);
+  checkSize(statSync(file).size, limit, () => startOf(file));
   return readFileSync(file);
+}
+
+function startOf(file: string): Buffer {
+  const bytes = Buffer.alloc(LIMITS.startSize);
+  const descriptor = openSync(file, 'r');
+  try {
+    return bytes.subarray(0, readSync(descriptor, bytes));
+  } finally {
+    closeSync(descriptor);
+  }
 }
 
 /** Why `readLimited` threw, as a clause. */

@@ -10,6 +10,7 @@ import { byPathAndLine, suppressionWarning, syntaxWarning } from './input-warnin
 import type { JudgedFile } from './judge-files.ts';
 import { byPlace } from './order.ts';
 import { suppressionsIn } from './suppressions.ts';
+import { isUnparsed } from './unparsed.ts';
 import type { World } from './world.ts';
 
 export interface Conclusion {
@@ -17,6 +18,8 @@ export interface Conclusion {
   readonly findings: readonly Finding[];
   /** By path and line. */
   readonly warnings: readonly InputWarning[];
+  /** The files in which a syntax error or deep nesting may hide findings. */
+  readonly unparsed: readonly string[];
 }
 
 /** Turns judgements into findings and warnings: merges shared causes, applies suppressions, and adds suggestions. */
@@ -29,11 +32,12 @@ export function conclude(
   const shown = groupBy(oneForEachCause(judged.flatMap(({ judgements }) => judgements).sort(byPlace)), ({ location }) => location.path);
   const files = judged.map((one): Conclusion => {
     const file = world.sources.file(one.path);
-    if (file === undefined) return { findings: [], warnings: [] };
+    if (file === undefined) return { findings: [], warnings: [], unparsed: [] };
     return concludeFile(one, file, shown.get(one.path) ?? [], contextOf(one.path), settingsOf(one.path), world);
   });
   const findings = files.flatMap((file) => file.findings);
-  return { findings, warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
+  const unparsed = files.flatMap((file) => file.unparsed);
+  return { findings, unparsed, warnings: files.flatMap(({ warnings }) => warnings).sort(byPathAndLine) };
 }
 
 function concludeFile(
@@ -67,5 +71,5 @@ function concludeFile(
   // After a fault, it may be there for what was not found.
   const problems = suppressions.problems(ran).filter(({ kind }) => kind !== 'covers-nothing' || !world.faults.has(path));
   const warnings = [syntaxWarning(path, file.facts), ...problems.map(suppressionWarning)];
-  return { findings, warnings: warnings.filter((warning) => warning !== undefined) };
+  return { findings, warnings: warnings.filter((warning) => warning !== undefined), unparsed: isUnparsed(file) ? [path] : [] };
 }

@@ -4,7 +4,7 @@ import { InputError } from '../base/input-error.ts';
 import { compare } from './order.ts';
 import type { Repository } from './repository.ts';
 
-export interface FoundFiles extends Pick<Discovery, 'skipped' | 'unreadPackages' | 'warnings' | 'notes'> {
+export interface FoundFiles extends Pick<Discovery, 'skipped' | 'unreadable' | 'unreadPackages' | 'warnings' | 'notes'> {
   /** Every source file of the repository, sorted. */
   readonly files: readonly string[];
   /** Vue, Svelte and Astro components. */
@@ -14,7 +14,7 @@ export interface FoundFiles extends Pick<Discovery, 'skipped' | 'unreadPackages'
 
 /** The files on disk, and buffers that were never saved. */
 export function findFiles({ host, settings }: Repository, { paths = [], buffers = new Map() }: AnalysisOptions): FoundFiles {
-  const { files, components, selected, unmatched, skipped, unreadPackages, warnings, notes } = discoverFiles(host, {
+  const { files, components, selected, unmatched, skipped, unreadable, unreadPackages, warnings, notes } = discoverFiles(host, {
     select: paths,
     ignored: (path) => settings.for(path).isIgnored(path),
     unsaved: [...buffers.keys()],
@@ -32,6 +32,7 @@ export function findFiles({ host, settings }: Repository, { paths = [], buffers 
     files: [...files, ...unsaved].sort(compare),
     components,
     skipped,
+    unreadable,
     unreadPackages,
     warnings,
     notes,

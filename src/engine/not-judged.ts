@@ -1,10 +1,9 @@
-import { extname } from 'node:path/posix';
-import type { InputWarning, NotJudged } from './result.ts';
+import { extname, join } from 'node:path/posix';
+import type { FileContext } from '../../rules/shared/core/finding.ts';
+import type { NotJudged } from './result.ts';
 import type { FoundFiles } from './find-files.ts';
-import { isTooDeepWarning } from './input-warnings.ts';
 import { compare } from './order.ts';
 import type { Survey } from './survey.ts';
-import type { World } from './world.ts';
 
 /** Counts the selected files that no rule ran on, by reason. */
 export function countNotJudged({ files, skipped, isSelected }: FoundFiles, survey: Survey, judged: ReadonlySet<string>): NotJudged {
@@ -18,15 +17,15 @@ export function countNotJudged({ files, skipped, isSelected }: FoundFiles, surve
   return counts;
 }
 
-/** The files that could not be read, or whose analysis did not finish. `warnings` are those of the judged files. */
-export function notCheckedInFull(
-  { isSelected }: FoundFiles,
-  survey: Survey,
-  world: World,
-  warnings: readonly InputWarning[],
+/** The selected files and folders that could not be read, if their code would have been judged: `src/big.ts`, but not `test/big.ts`. */
+export function unreadPaths(
+  { isSelected, unreadable }: FoundFiles,
+  { unread, project }: Survey,
+  contexts: readonly FileContext[],
 ): readonly string[] {
-  const tooDeep = warnings.filter(isTooDeepWarning).map(({ path }) => path);
-  return [...new Set([...survey.unread.filter(isSelected), ...tooDeep, ...world.incompleteFiles])].sort(compare);
+  const folders = unreadable.map((path) => ({ path, context: project.classify(join(path, 'index.js'), '').context }));
+  const selected = [...unread.filter(({ path }) => isSelected(path)), ...folders];
+  return selected.filter(({ context }) => contexts.includes(context)).map(({ path }) => path);
 }
 
 export function unsupportedTypesIn({ skipped }: FoundFiles): readonly string[] {

@@ -49,8 +49,8 @@ export interface Survey {
   readonly components: readonly ScannedText[];
   /** Warnings for files that could not be read or decoded, and for manifests that contexts depend on. */
   readonly warnings: readonly InputWarning[];
-  /** The files that were too large or could not be opened, and whose paths suggest a context that is judged. */
-  readonly unread: readonly string[];
+  /** The files that were too large or could not be opened, with the context that their paths and first lines suggest. */
+  readonly unread: readonly { readonly path: string; readonly context: FileContext }[];
   readonly project: Project;
   /** The files before reclassification by imports. */
   readonly classified: ReadonlyMap<string, Classified>;
@@ -91,14 +91,13 @@ export function surveyFiles(
   const project = reusable?.project ?? openProject(repository, binder, found);
   const classified = new Map<string, Classified>();
   const warnings: InputWarning[] = [];
-  const unread: string[] = [];
+  const unread: Survey['unread'][number][] = [];
   for (const [done, path] of found.files.entries()) {
     onActivity?.({ step: 'classifying files', done, total: found.files.length });
     const answer = host.readSource(path);
     const { text, warning } = answer;
     if (warning !== undefined) warnings.push(readWarning(warning));
-    const mayBeUnreadCode = answer.text === undefined && answer.isNoCode !== true;
-    if (mayBeUnreadCode && wanted.has(classify(path, '', readText('')).context)) unread.push(path);
+    if (answer.text === undefined && answer.isNoCode !== true) unread.push({ path, context: classify(path, answer.start ?? '').context });
     if (text === undefined) continue;
     const before = previous?.classified.get(path);
     const source = scan(path, text, before?.source, stored);

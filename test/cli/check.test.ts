@@ -108,7 +108,7 @@ describe('the exit code of check', () => {
     expect(code).toBe(expected);
   });
 
-  it('is 0 when all findings are suppressed or there are no source files', async () => {
+  it('is 0 when all findings are suppressed, and 2 when there are no source files', async () => {
     const suppressed = analysis({
       findings: [finding('require-timeout', at('a.ts', 1), { suppression: suppression(at('a.ts', 1), { reason: 'known' }) })],
     });
@@ -117,8 +117,8 @@ describe('the exit code of check', () => {
       stdout: expect.stringMatching(/^no findings in 1 file; 1 suppressed\nPassed: /) as string,
     });
     expect(await runCli(['check'], { analysis: analysis({ files: [] }) })).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^no source files\nPassed: /) as string,
+      code: 2,
+      stdout: expect.stringMatching(/^no source files\nIncomplete: /) as string,
     });
   });
 

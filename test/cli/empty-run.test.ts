@@ -6,20 +6,12 @@ import { scratch } from '../support/scratch.ts';
 
 const CALL = "export const load = () => fetch('https://stock.acme.dev');\n";
 const ONLY_TOOLING = { '.git/': '', 'scripts/seed.ts': CALL };
-const WARNING = /^warning: no file was judged: 1 file is tooling code \(scripts\/seed\.ts: .*"contexts".*--context tooling\.\n$/;
+const WARNING = /^warning: no file was judged: 1 file is tooling code \(scripts\/seed\.ts: .*"contexts".*--context tooling\.\n/;
 const settings = (value: object) => ({ 'package.json': JSON.stringify({ fallacies: value }, undefined, 2) });
 
 describe('a run that judges no file', () => {
-  it.each([
-    ...['terminal', 'compact', 'json', 'sarif', 'github', 'gitlab'].map((format) => `check --format ${format}`),
-    ...['md', 'html', 'summary', 'json'].map((format) => `review --format ${format}`),
-    'check --quiet',
-  ])('warns in %s, and fails only when asked to', async (command) => {
-    const root = scratch(ONLY_TOOLING);
-    const plain = await fallacies(root, ...command.split(' '));
-    expect(plain.stderr).toMatch(WARNING);
-    expect(plain.code).toBe(0);
-    expect(await fallacies(root, ...command.split(' '), '--fail-on-empty')).toMatchObject({ code: 2, stderr: plain.stderr });
+  it.each(['check', 'check --quiet', 'fix', 'review'])('says why in %s', async (command) => {
+    expect((await fallacies(scratch(ONLY_TOOLING), ...command.split(' '))).stderr).toMatch(WARNING);
   });
 
   it('warns from the cache too', async () => {
@@ -30,8 +22,8 @@ describe('a run that judges no file', () => {
 
   it('ends with either override that the warning names', async () => {
     const root = scratch({ ...ONLY_TOOLING, ...settings({ contexts: { server: ['scripts'] } }) });
-    expect(await fallacies(root, 'check', '--fail-on-empty')).toMatchObject({ code: 1, stderr: '' });
-    expect((await checkJson(scratch(ONLY_TOOLING), '--fail-on-empty', '--context', 'tooling')).findings).toHaveLength(1);
+    expect(await fallacies(root, 'check')).toMatchObject({ code: 1, stderr: '' });
+    expect((await checkJson(scratch(ONLY_TOOLING), '--context', 'tooling')).findings).toHaveLength(1);
   });
 
   it.each([
@@ -53,6 +45,56 @@ describe('a run that judges no file', () => {
     for (const flags of ['--changed HEAD', '--new-since HEAD', '--staged --changed HEAD', '--staged --new-since HEAD']) {
       expect(await fallacies(root, 'check', '--fail-on-empty', ...flags.split(' '))).toMatchObject({ code: 0, stderr: '' });
     }
+  });
+});
+
+describe('a part of a repository without server code', () => {
+  const FRONT_END = {
+    'web/package.json': '{ "dependencies": { "react-dom": "19" } }',
+    'web/src/App.jsx': 'export const App = () => <p />;',
+  };
+  const PARTS = { ...FRONT_END, 'test/a.test.ts': CALL, 'config/package.json': '{}', 'old/README.md': 'Moved' };
+  const ROOT = '{ "root": true }';
+
+  it.each(['web', 'test', 'config', 'old web', 'test/a.test.ts old/README.md'])(
+    'is nothing to check beside a server: %s',
+    async (paths) => {
+      const root = scratch({ '.git/': '', 'src/a.ts': CALL, ...PARTS });
+      for (const command of ['check', 'fix']) {
+        expect(await fallacies(root, command, ...paths.split(' '))).toMatchObject({
+          code: 0,
+          stdout: expect.stringMatching(/^Nothing to check: /m) as string,
+        });
+      }
+      expect((await fallacies(root, 'check', ...paths.split(' '), '--fail-on-empty')).code).toBe(2);
+    },
+  );
+
+  it('fails if the folder holds no source and no package', async () => {
+    expect((await fallacies(scratch({ '.git/': '', 'src/a.ts': CALL, ...PARTS }), 'check', 'old')).code).toBe(2);
+  });
+
+  it('fails without any server, unless it is a named file or a commit', async () => {
+    const root = commitAll(scratch(PARTS));
+    expect((await fallacies(root, 'check', 'web')).code).toBe(2);
+    expect((await fallacies(root, 'check', '--new-since', 'HEAD')).code).toBe(2);
+    for (const args of ['web/src/App.jsx', '--staged-only', '--staged --new-since HEAD', '--stdin --stdin-filename test/b.test.ts']) {
+      expect(await fallacies(root, 'check', ...args.split(' '))).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/^Nothing to check: /m) as string,
+      });
+    }
+  });
+
+  it('is decided over all roots together', async () => {
+    const root = scratch({ '.git/': '', ...FRONT_END, 'web/fallacies.config.json': ROOT, 'test/a.test.ts': CALL });
+    expect(await fallacies(root, 'check', '--all-roots')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('Incomplete: no file was judged.') as string,
+    });
+    expect((await fallacies(root, 'check', '--all-roots', '--fail-on', 'never')).code).toBe(0);
+    write(root, 'src/a.ts', 'export const one = 1;');
+    expect((await fallacies(root, 'check', '--all-roots')).code).toBe(0);
   });
 });
 

@@ -79,5 +79,5 @@ it('prints a command that accepts the failing file, after which the run passes',
 
 it('calls a run incomplete if it could not read a file', async () => {
   const root = scratch({ 'package.json': '{}', 'one.js': options('1'), 'large.js': ' '.repeat(LIMITS.fileSize + 1) });
-  expect((await fallacies(root, 'check')).stdout).toMatch(/^Incomplete: .* 1 file was not checked in full\.$/m);
+  expect((await fallacies(root, 'check')).stdout).toMatch(/^Incomplete: 1 file was not checked in full/m);
 });

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { DISK } from '../../src/discover/index.ts';
 import { LIMITS } from '../../src/discover/limits.ts';
 import { Effort } from '../../src/link/query/effort.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';
@@ -11,106 +11,241 @@ import { scratch } from '../support/scratch.ts';
 
 const CLEAN = 'export const one = 1;\n';
 const FAULTY = "export const load = () => fetch('https://stock.acme.dev');\n";
+const BOUNDED = "export const load = () => fetch('https://stock.acme.dev', { signal: AbortSignal.timeout(5000) });\n";
+const BROKEN = `/* The stock.\n${FAULTY}`;
 const DEEP = `export const deep = ${'(\n'.repeat(20_000)}1${')\n'.repeat(20_000)};\n`;
-const LARGE = ' '.repeat(LIMITS.fileSize + 1);
+const LARGE = `${CLEAN}${' '.repeat(LIMITS.fileSize)}`;
 const ROOT = '{ "root": true }';
-const MISSING = '1 file was not checked in full, so findings may be missing.';
+const INCOMPLETE = 'Incomplete: 1 file was not checked in full, so findings may be missing.';
 
 const repository = (files: Readonly<Record<string, string>>): string => scratch({ '.git/': '', 'package.json': '{}', ...files });
-const lastLine = (text: string): string | undefined => text.trimEnd().split('\n').at(-1);
-const ending = async (root: string, ...argv: readonly string[]): Promise<string | undefined> =>
-  lastLine((await fallacies(root, ...argv)).stdout);
+const codeOf = async (root: string, ...argv: readonly string[]): Promise<number> => (await fallacies(root, ...argv)).code;
+
+/** Permissions would not stop a test that runs as root. */
+function deny(method: 'read' | 'list', name: string): void {
+  const original = DISK[method];
+  vi.spyOn(DISK, method).mockImplementation(((place: string) => {
+    if (place.endsWith(path.normalize(name))) throw Object.assign(new Error('denied'), { code: 'EACCES' });
+    return original(place);
+  }) as never);
+}
+
+function stopDeadlines(stop: () => undefined): void {
+  vi.spyOn(Effort.prototype, 'within').mockImplementation((kind, work) => (kind === 'deadlines' ? stop() : work()));
+}
+
+const throwFault = (): undefined => {
+  throw new RangeError('injected');
+};
 
 afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe.each([
-  ['deep', DEEP, { filesJudged: 2, filesJudgedInPart: 1 }],
-  ['large', LARGE, { filesJudged: 1, filesNotJudged: { unreadable: 1 } }],
-])('a file that is too %s', (_, text, counts) => {
-  const INCOMPLETE = 'Incomplete: no finding of medium severity or higher was found, but 1 file was not checked in full.';
+interface Cause {
+  readonly files: Readonly<Record<string, string>>;
+  readonly paths: readonly string[];
+  readonly arrange?: () => void;
+}
 
-  it('is in the last line of each report, also from the cache', async () => {
-    const root = repository({ 'a.ts': CLEAN, 'b.ts': text });
-    const cache = ['--cache-location', scratch({})];
-    const first = await fallacies(root, 'check', ...cache);
-    expect(first.code).toBe(0);
-    expect(first.stdout).toMatch(/1 file not judged: .*\nno findings in 1 file\n/);
-    expect(lastLine(first.stdout)).toBe(INCOMPLETE);
-    expect(await fallacies(root, 'check', ...cache)).toEqual({ ...first, asked: undefined });
-    expect(await ending(root, 'fix')).toMatch(/^Incomplete: .* is left, but 1 file/);
-    expect((await fallacies(root, 'check', '--quiet')).stderr).toContain('warning: b.ts: ');
+const beside = (text: string, arrange?: () => void): Cause => ({
+  files: { 'a.ts': CLEAN, 'src/b.ts': text },
+  paths: ['src/b.ts'],
+  ...(arrange && { arrange }),
+});
+
+describe.each<[string, Cause]>([
+  ['a file that is too large', beside(LARGE)],
+  ['a file that is too deep', beside(DEEP)],
+  ['a syntax error', beside(BROKEN)],
+  ['an unreadable file', beside(CLEAN, () => deny('read', 'src/b.ts'))],
+  [
+    'an unreadable folder',
+    { files: { 'a.ts': CLEAN, 'src/jobs/b.ts': CLEAN }, paths: ['src/jobs'], arrange: () => deny('list', 'src/jobs') },
+  ],
+  ['an internal fault', { files: { 'src/b.ts': BOUNDED }, paths: ['src/b.ts'], arrange: () => stopDeadlines(throwFault) }],
+  ['an exhausted budget', { files: { 'src/b.ts': BOUNDED }, paths: ['src/b.ts'], arrange: () => stopDeadlines(() => undefined) }],
+  ['no file to judge', { files: { 'a.test.ts': FAULTY }, paths: [] }],
+])('a run with %s', (_, { files, paths, arrange }) => {
+  const verdict = paths.length === 0 ? 'Incomplete: no file was judged.' : INCOMPLETE;
+  const entry = paths.length === 0 ? '' : `"ignore": ${JSON.stringify(paths)}`;
+  const open = (): string => {
+    arrange?.();
+    return repository(files);
+  };
+
+  it.each([
+    ...['terminal', 'compact', 'json', 'sarif', 'github', 'gitlab', 'md'].map((format) => `check --format ${format}`),
+    'check --quiet',
+    'check --all-roots',
+    'fix',
+    'fix --dry-run',
+    ...['md', 'html', 'summary', 'brief', 'checklist', 'json'].map((format) => `review --format ${format}`),
+  ])('is incomplete in %s, which only --fail-on never lets pass', async (command) => {
+    const root = open();
+    for (const [failOn, code] of [
+      ['critical', 2],
+      ['never', 0],
+    ] as const) {
+      const run = await fallacies(root, ...command.split(' '), '--fail-on', failOn);
+      expect(run.code).toBe(code);
+      expect(run.stdout + run.stderr).toContain(verdict);
+      expect(run.stdout + run.stderr).toContain(entry);
+      expect(run.stdout).not.toMatch(/^\**Passed/m);
+    }
+  });
+
+  it('says so in each report that a program reads', async () => {
+    const root = open();
+    const report = await checkJson(root);
+    expect(report.summary.incomplete).toEqual({ paths });
+    expect(violations('findings', report)).toEqual([]);
+
+    const sarif: unknown = JSON.parse((await fallacies(root, 'check', '--format', 'sarif')).stdout);
+    expect(sarif).toMatchObject({ runs: [{ invocations: [{ executionSuccessful: false }] }] });
+    const gitlab: unknown = JSON.parse((await fallacies(root, 'check', '--format', 'gitlab')).stdout);
+    expect(gitlab).toMatchObject([{ check_name: 'fallacies/incomplete', location: { path: paths[0] ?? 'package.json' } }]);
 
     const summary = path.join(scratch({}), 'summary.md');
     const { stdout } = await fallacies(root, 'check', '--format', 'github', '--summary-file', summary);
-    expect(stdout).toContain(`::warning title=fallacies/incomplete::${MISSING}%0Ab.ts\n`);
-    expect(lastLine(stdout)).toBe(INCOMPLETE);
-    expect(readFileSync(summary, 'utf8')).toContain(INCOMPLETE.replace('Incomplete:', '**$&**'));
-    expect(lastLine(readFileSync(summary, 'utf8'))).toBe(`**${MISSING}**`);
-
-    const report = await checkJson(root);
-    expect(report.summary).toMatchObject({ notCheckedInFull: ['b.ts'], ...counts });
-    expect(violations('findings', report)).toEqual([]);
+    expect(stdout).toContain(`::error title=fallacies/incomplete::${verdict}`);
+    expect(readFileSync(summary, 'utf8')).toContain(verdict.replace('Incomplete:', '**$&**'));
   });
 
-  it('does not count for --fail-on-empty', async () => {
-    const root = repository({ 'a.ts': CLEAN, 'b.ts': text });
-    expect((await fallacies(root, 'check', '--fail-on-empty')).code).toBe(0);
-    expect((await fallacies(root, 'check', 'b.ts', '--fail-on-empty')).code).toBe(2);
-    expect((await fallacies(root, 'check', 'b.ts')).code).toBe(0);
-    expect((await fallacies(repository({ 'b.ts': text }), 'review', '--format', 'brief', '--fail-on-empty')).code).toBe(2);
-  });
-
-  it('does not count for --fail-on-empty as the only staged file', async () => {
-    const root = commitAll(scratch({ 'a.ts': CLEAN }));
-    write(root, 'b.ts', text);
-    git(root, 'add', 'b.ts');
-    expect((await fallacies(root, 'check', '--staged-only', '--fail-on-empty')).code).toBe(2);
-  });
-
-  it('does not matter where it would not be judged', async () => {
-    const root = repository({ 'a.ts': CLEAN, 'b.test.ts': text, 'other/c.ts': text, 'd.ts': '<?xml version="1.0"?>' });
-    expect(await ending(root, 'check', 'a.ts', 'b.test.ts', 'd.ts')).toMatch(/^Passed: /);
+  it('gives the same from the cache', async () => {
+    const [root, cache] = [open(), ['--cache-location', scratch({})]];
+    const { code, stdout } = await fallacies(root, 'check', ...cache);
+    expect(code).toBe(2);
+    expect(await fallacies(root, 'check', ...cache)).toMatchObject({ code, stdout });
   });
 });
 
-it('ends a failing run with the number, and keeps it under a baseline and --new-since', async () => {
-  const root = scratch({ 'package.json': '{}', 'a.ts': FAULTY, 'b.ts': DEEP });
-  const git = (...args: readonly string[]): unknown =>
-    execFileSync('git', ['-c', 'user.name=A', '-c', 'user.email=a@example.com', ...args], { cwd: root });
-  git('init', '-q');
-  git('add', '.');
-  git('commit', '-qm', 'start');
-  expect(await ending(root, 'check')).toBe(MISSING);
-  expect(await ending(root, 'check', '--new-since', 'HEAD')).toMatch(/^Incomplete: no new finding .* but 1 file/);
+it.each(['b.ts', 'app/[id]/route.ts', 'app/(shop)/@cart/a+b.ts', 'app/{x,y}.ts', '!b.ts', 'src/my "file".ts'])(
+  'prints an entry that leaves out %s, and no other file',
+  async (name) => {
+    const others = { 'lib/b.ts': FAULTY, 'app/i/route.ts': FAULTY, 'app/x.ts': FAULTY };
+    const root = repository({ ...others, [name]: BROKEN });
+    const [entry = ''] = /"ignore": .*/.exec((await fallacies(root, 'check')).stdout) ?? [];
+    write(root, 'fallacies.config.json', `{ ${entry} }`);
+    const { summary, findings } = await checkJson(root);
+    expect(summary.incomplete).toBeUndefined();
+    expect(findings).toHaveLength(3);
+  },
+);
+
+it('gives both verdicts, and exit code 2, if findings fail the run too', async () => {
+  const { code, stdout } = await fallacies(repository({ 'a.ts': FAULTY, 'b.ts': BROKEN }), 'check');
+  expect(stdout).toMatch(/^Failed: 1 finding[^]*^Incomplete: 1 file/m);
+  expect(code).toBe(2);
+});
+
+describe('a file that TypeScript objects to', () => {
+  it.each([
+    ['Flow', 'b.js', '// @flow\ntype Row = {| +id: string |};\n'],
+    ['an EJS template', 'b.ts', 'export class <%= classify(name) %>Service {}\n'],
+    ['a block of EJS', 'b.js', "<% if (auth) {\n%>\nimport auth from 'auth';\n<% } %>\n"],
+    ['a Handlebars template', 'b.ts', 'export class {{ pascalCase name }}Service {}\n'],
+    ['a placeholder in a name', 'b.ts', 'export const get{{Name}} = () => 1;\n'],
+    ['an octal number', 'b.js', "import fs from 'node:fs';\nfs.mkdirSync('logs', 0755);\n"],
+    ['an octal escape', 'b.ts', "export const red = '\\033[31m';\n"],
+    ['a script with an HTML comment', 'b.js', '<!-- hidden\nmodule.exports = 1;\n'],
+    ['a script that names a variable await', 'b.js', "var await = require('asyncawait/await');\nmodule.exports = { await: await };\n"],
+  ])('passes with its warning if it is %s', async (_, name, text) => {
+    const root = repository({ 'a.ts': CLEAN, [name]: text });
+    expect(await fallacies(root, 'check')).toMatchObject({ code: 0, stderr: expect.stringContaining('syntax error') as string });
+    expect(await codeOf(root, 'check', '--strict-input')).toBe(2);
+  });
+
+  it.each([
+    ['conflict markers', 'b.js', `<<<<<<< HEAD\n${CLEAN}=======\n${FAULTY}>>>>>>> other\n`],
+    ['an unclosed template', 'b.js', `export const unit = \`metres;\n${FAULTY}`],
+    ['an error beside a template in a string', 'b.ts', `export const greeting = 'Hello {{name}} <%= name %>';\n${BROKEN}`],
+    ['an error in a JSX attribute', 'b.tsx', "import 'express';\nexport const page = () => <p style={{ color: }} />;\n"],
+    ['an error after an octal number', 'b.js', `const mode = 0755;\n${BROKEN}`],
+    ['a Flow mark in TypeScript', 'b.ts', `// @flow\n${BROKEN}`],
+  ])('is not checked in full with %s', async (_, name, text) => {
+    const root = repository({ 'a.ts': CLEAN, [name]: text, 'fallacies.config.json': '{ "contexts": { "server": ["*"] } }' });
+    expect((await checkJson(root)).summary.incomplete).toEqual({ paths: [name] });
+  });
+});
+
+describe('a large file', () => {
+  const PADDING = ' '.repeat(LIMITS.fileSize);
+  const HARMLESS = {
+    'schema.ts': `// @generated\n${LARGE}`,
+    'generated/api.ts': LARGE,
+    'b.test.ts': LARGE,
+    'video.ts': `G@\0\u0010\0\0\u0001${'\0'.repeat(100)}${PADDING}`,
+    'translations.ts': `<?xml version="1.0"?>${PADDING}`,
+  };
+
+  it('passes if it is generated, a test or no code, on disk and in the index', async () => {
+    const root = commitAll(scratch({ 'a.ts': CLEAN }));
+    for (const [name, text] of Object.entries(HARMLESS)) write(root, name, text);
+    git(root, 'add', '.');
+    expect(await codeOf(root, 'check')).toBe(0);
+    expect(await codeOf(root, 'check', '--staged', '--new-since', 'HEAD')).toBe(0);
+    write(root, 'b.ts', LARGE);
+    git(root, 'add', '.');
+    expect(await codeOf(root, 'check', '--staged', '--new-since', 'HEAD')).toBe(2);
+    expect(await codeOf(root, 'check', '--staged-only')).toBe(2);
+  });
+
+  it('is not taken from the cache once it loses its mark', async () => {
+    const root = repository({ 'a.ts': CLEAN, 'schema.ts': HARMLESS['schema.ts'] });
+    const cache = ['--cache-location', scratch({})];
+    expect(await codeOf(root, 'check', ...cache)).toBe(0);
+    write(root, 'schema.ts', LARGE);
+    expect(await codeOf(root, 'check', ...cache)).toBe(2);
+  });
+});
+
+it('does not fail for a file or folder that the run would not judge', async () => {
+  deny('list', 'test/data');
+  const root = repository({ 'a.ts': CLEAN, 'b.test.ts': BROKEN, 'other/c.ts': BROKEN, 'test/data/d.ts': CLEAN });
+  expect((await fallacies(root, 'check', '.', '!other')).stdout).toMatch(/^Passed: /m);
+});
+
+describe('under --new-since', () => {
+  it.each([
+    ['a syntax error', BROKEN, undefined],
+    ['a size', LARGE, undefined],
+    ['an internal fault', BOUNDED, () => stopDeadlines(throwFault)],
+  ])('a file with %s passes only while it is untouched', async (_, text, arrange) => {
+    const root = commitAll(scratch({ 'package.json': '{}', 'b.ts': text, 'c.ts': CLEAN }));
+    write(root, 'README.md', 'Text');
+    arrange?.();
+    const { summary } = await checkJson(root, '--new-since', 'HEAD');
+    expect(summary.notCheckedInFull).toContain('b.ts');
+    expect(summary.incomplete).toBeUndefined();
+    expect(await codeOf(root, 'check', '--new-since', 'HEAD')).toBe(0);
+    write(root, 'b.ts', `// Edited.\n${text}`);
+    expect(await codeOf(root, 'check', '--new-since', 'HEAD')).toBe(2);
+  });
+
+  it('an untouched file fails if the base could check it', async () => {
+    const root = commitAll(scratch({ 'package.json': '{}', 'b.ts': BOUNDED }));
+    write(root, 'README.md', 'Text');
+    const within = Reflect.get(Effort.prototype, 'within');
+    let isFirst = true;
+    vi.spyOn(Effort.prototype, 'within').mockImplementation(function (this: Effort, kind, work) {
+      if (kind !== 'deadlines' || !isFirst) return within.call(this, kind, work);
+      isFirst = false;
+      return undefined;
+    });
+    expect(await codeOf(root, 'check', '--new-since', 'HEAD')).toBe(2);
+  });
+});
+
+it('is not excused by a baseline', async () => {
+  const root = repository({ 'a.ts': FAULTY, 'b.ts': BROKEN });
   await fallacies(root, 'baseline');
-  expect(await ending(root, 'check')).toMatch(/^Incomplete: no new finding .* but 1 file/);
+  expect(await codeOf(root, 'check')).toBe(2);
 });
 
 it('adds up the files of all roots', async () => {
-  const files = {
-    'one/fallacies.config.json': ROOT,
-    'one/a.ts': DEEP,
-    'two/fallacies.config.json': ROOT,
-    'two/a.ts': DEEP,
-    'two/b.ts': CLEAN,
-  };
-  const root = repository(files);
-  expect(await ending(root, 'check', '--all-roots')).toMatch(/^Incomplete: .*, but 2 files were not checked in full\.$/);
-});
-
-it.each<[string, () => undefined]>([
-  [
-    'an internal fault',
-    () => {
-      throw new RangeError('injected');
-    },
-  ],
-  ['an exhausted budget', () => undefined],
-])('counts each file with %s', async (_, fail) => {
-  vi.spyOn(Effort.prototype, 'within').mockImplementation((kind, work) => (kind === 'deadlines' ? fail() : work()));
-  const root = repository({ 'a.ts': FAULTY, 'b.ts': FAULTY });
-  expect(await ending(root, 'check')).toMatch(/^Incomplete: .* but 2 files were not checked in full\.$/);
-  expect((await fallacies(root, 'check', '--fail-on-empty')).code).toBe(2);
+  const root = repository({ 'one/fallacies.config.json': ROOT, 'one/a.ts': DEEP, 'two/fallacies.config.json': ROOT, 'two/a.ts': BROKEN });
+  const { code, stdout } = await fallacies(root, 'check', '--all-roots');
+  expect(stdout).toMatch(/Incomplete: in all roots, 2 files were not checked in full\.\n$/);
+  expect(code).toBe(2);
 });

@@ -33,8 +33,8 @@ describe.each(['check', 'review'])('strictInput in %s', (command) => {
   it.each([
     ['strict/a.ts', 2],
     ['other/a.ts', 0],
-  ])('exits for a syntax error in %s with %i', async (file, code) => {
-    const root = scratch({ '.git/': '', 'strict/fallacies.config.yaml': 'strictInput: true', [file]: 'export const = ;' });
+  ])('exits for an octal number in %s with %i', async (file, code) => {
+    const root = scratch({ '.git/': '', 'strict/fallacies.config.yaml': 'strictInput: true', [file]: 'export const mode = 0755;' });
     expect((await fallacies(root, command)).code).toBe(code);
   });
 });

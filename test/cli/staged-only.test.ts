@@ -74,7 +74,10 @@ describe('check --staged-only', () => {
   it('passes a commit without server code, unless the repository has none', async () => {
     const root = commitAll(scratch(OLD));
     const run = () => fallacies(root, 'check', ...HOOK, '--fail-on-empty', '--strict-input');
-    const passed = { code: 0, stdout: expect.stringMatching(/^nothing to judge: no staged file of context server\nPassed: /) as string };
+    const passed = {
+      code: 0,
+      stdout: expect.stringMatching(/^nothing to judge: no staged file of context server\nNothing to check: /) as string,
+    };
     expect(await run()).toMatchObject(passed);
     stage(root, 'README.md', 'Orders');
     git(root, 'rm', 'a.ts');

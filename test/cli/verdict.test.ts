@@ -98,10 +98,9 @@ describe('the last lines of check', () => {
     [BOTH, ['--fail-on', 'critical']],
     [{ 'a.js': READ, 'fallacies.config.json': LOW }, []],
     [{ 'a.js': READ, 'fallacies.config.json': LOW }, ['--fail-on', 'low']],
-    [{ 'a.test.js': READ }, []],
-    [{ 'a.test.js': READ }, ['--fail-on-empty']],
-    [{ 'a.js': 'export const a = (;' }, []],
-    [{ 'a.js': 'export const a = (;' }, ['--strict-input']],
+    [{ 'a.js': READ, 'a.test.js': READ }, ['a.test.js', '--fail-on-empty']],
+    [{ 'a.js': 'export const a = 0755;' }, []],
+    [{ 'a.js': 'export const a = 0755;' }, ['--strict-input']],
     [{ 'a.js': '// fallacies-ignore-next-line require-timeout\nexport const a = 1;' }, ['--strict-suppressions']],
   ])('agree with the exit code (%#)', async (files, flags) => {
     const { code, lines } = await ending(project(files), 'check', ...flags);

@@ -20,7 +20,7 @@ it.each([
   ['package-lock.json', LIMITS.lockOrJsonSize, /package-lock\.json.*larger than 256 MiB/],
   ['yarn.lock', LIMITS.lockOrJsonSize, /yarn\.lock.*too large/],
 ])('names an oversized %s and judges the rest', async (name, limit, message) => {
-  const root = scratch({ ...SERVICE, [name]: '' });
+  const root = scratch({ ...SERVICE, [name]: ' '.repeat(LIMITS.startSize) });
   truncateSync(path.join(root, name), limit + 1);
   const { stdout, stderr } = await fallacies(root, 'check');
   expect(stderr).toMatch(message);

@@ -42,7 +42,7 @@ describe('a tracked package in node_modules', () => {
     const check = () => fallacies(root, 'check', '--format', 'json', '--cache-location', cache);
     for (const { stdout, stderr } of [await check(), await check()]) {
       expect(stderr).toContain(`no file was judged: ${API} is tracked by git, but taken for installed code`);
-      expect(stderr).toBe(`warning: no file was judged: ${String((JSON.parse(stdout) as CheckReport).summary.nothingJudged)}\n`);
+      expect(stderr).toContain(`warning: no file was judged: ${String((JSON.parse(stdout) as CheckReport).summary.nothingJudged)}\n`);
     }
     const disk = new LiveDisk(root);
     expect(discoverFiles(disk.open()).files).toEqual(['scripts/seed.js']);

@@ -38,7 +38,7 @@ describe('a fault in one rule', () => {
     });
     expect((await fallacies(root, 'check', '--preset', 'all')).stdout).toContain('in 1 file; 1 internal fault');
     expect(await fallacies(root, 'check', '--preset', 'all', '--quiet')).toMatchObject({
-      code: 1,
+      code: 2,
       stderr: expect.stringContaining(`warning: a.ts: ${MESSAGE}\n`) as string,
     });
     expect((await fallacies(root, 'check', '--preset', 'all', '--strict-input')).code).toBe(2);

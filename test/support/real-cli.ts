@@ -28,8 +28,8 @@ export function fallacies(cwd: string, ...argv: readonly string[]): Promise<CliR
 
 /** The JSON report of `check`. */
 export async function checkJson(cwd: string, ...argv: readonly string[]): Promise<CheckReport> {
-  const { code, stdout, stderr } = await fallacies(cwd, 'check', '--format', 'json', ...argv);
-  if (code === 2) throw new Error(stderr);
+  const { stdout, stderr } = await fallacies(cwd, 'check', '--format', 'json', ...argv);
+  if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as CheckReport;
 }
 

@@ -1,7 +1,8 @@
 import path from 'node:path';
 import { InputError } from '../../base/input-error.ts';
 import { createFileHost, discoverFiles, findRoot, portablePath, workTreeOf } from '../../discover/index.ts';
-import { incompleteLines, notCheckedClause, visible } from '../../report/index.ts';
+import { notCheckedClause, visible, type Outcome } from '../../report/index.ts';
+import { exitCodeOf, warnIfIncomplete } from '../completeness.ts';
 import type { ExitCode } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
@@ -22,8 +23,8 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
   const headings = options.format === 'terminal' ? io.stdout : io.stderr;
   let highest: ExitCode = 0;
   const failed: string[] = [];
-  let incomplete = 0;
-  const onIncomplete = (files: number): void => void (incomplete += files);
+  const outcomes: Outcome[] = [];
+  const onOutcome = (outcome: Outcome): void => void outcomes.push(outcome);
   for (const pathPrefix of prefixes) {
     await headings.write(`Checking ./${visible(pathPrefix)}\n`);
     const inner = prefixes.filter((other) => other !== pathPrefix && other.startsWith(pathPrefix));
@@ -31,7 +32,7 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
     const cwd = path.resolve(outermost, pathPrefix);
     const code = await runCheck(
       exclusions,
-      { ...options, pathPrefix, startedIn: io.cwd, onIncomplete },
+      { ...options, pathPrefix, startedIn: io.cwd, onOutcome },
       { ...session, io: { ...io, cwd } },
     ).catch(async (error: unknown): Promise<ExitCode> => {
       if (!(error instanceof InputError)) throw error;
@@ -41,21 +42,28 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
     if (code > highest) highest = code;
     if (code > 0) failed.push(`./${visible(pathPrefix)}`);
   }
-  if (options.format === 'terminal' && !options.quiet) await io.stdout.write(`\n${verdictOfAll(failed, prefixes.length, incomplete)}\n`);
-  if (options.format === 'github') for (const line of incompleteLines(incomplete)) await io.stdout.write(`In all roots, ${line}\n`);
+  const unchecked = outcomes.flatMap(({ incomplete }) => incomplete?.paths ?? []).length;
+  if (failed.length === 0 && unchecked === 0 && outcomes.every(({ judgedNothing }) => judgedNothing)) {
+    await warnIfIncomplete({ paths: [] }, io);
+    return exitCodeOf({ paths: [] }, options.failOn, 0);
+  }
+  if (options.format === 'terminal' && !options.quiet) await io.stdout.write(`\n${verdictOfAll(failed, prefixes.length, unchecked)}\n`);
   return highest;
 }
 
-function verdictOfAll(failed: readonly string[], roots: number, incomplete: number): string {
-  if (failed.length > 0)
-    return [`Failed in ${failed.length} of ${roots} roots: ${failed.join(', ')}`, ...incompleteLines(incomplete)].join('\n');
-  return incomplete === 0 ? 'Passed in every root.' : `Incomplete: no root failed, but ${notCheckedClause(incomplete)}.`;
+function verdictOfAll(failed: readonly string[], roots: number, unchecked: number): string {
+  const lines = [
+    ...(failed.length > 0 ? [`Failed in ${failed.length} of ${roots} roots: ${failed.join(', ')}`] : []),
+    ...(unchecked > 0 ? [`Incomplete: in all roots, ${notCheckedClause(unchecked)}.`] : []),
+  ];
+  return lines.length === 0 ? 'Passed in every root.' : lines.join('\n');
 }
 
 /** The roots that have source files, such as `orders/`; the outermost is empty. A submodule is no root here, since git refs differ in it. */
 function rootPrefixes(outermost: string): readonly string[] {
-  const { files } = discoverFiles(createFileHost(outermost));
-  const roots = new Set(files.map((file) => findRoot(path.join(outermost, file)) ?? outermost));
+  const { files, unreadable } = discoverFiles(createFileHost(outermost));
+  const places = [...files, ...unreadable.map((folder) => path.posix.dirname(folder))];
+  const roots = new Set(places.map((place) => findRoot(path.join(outermost, place)) ?? outermost));
   const prefixOf = (root: string): string =>
     root === outermost || workTreeOf(root) !== workTreeOf(outermost) ? '' : `${portablePath(outermost, root)}/`;
   return [...new Set([...roots].map(prefixOf))].sort();

@@ -34,17 +34,23 @@ export function git(directory: string, args: readonly [ReadOnlyCommand, ...strin
   return { ...result, stdout: result.stdout.toString() };
 }
 
-/** The same with standard input, for output that need not be text. */
-export function gitBytes(directory: string, args: readonly [ReadOnlyCommand, ...string[]], env: Io['env'], input = ''): GitResult<Buffer> {
+/** The same with standard input, for output that need not be text. Git is stopped once it has written more than `maxBuffer` bytes. */
+export function gitBytes(
+  directory: string,
+  args: readonly [ReadOnlyCommand, ...string[]],
+  env: Io['env'],
+  input = '',
+  maxBuffer = Infinity,
+): GitResult<Buffer> {
   const { error, status, stdout, stderr } = spawnSync('git', ['-C', directory, ...NO_PROGRAMS, ...args], {
     // Windows looks for the program in the working directory first, so that must not be the repository.
     cwd: path.dirname(process.execPath),
     env: { ...env, ...ENVIRONMENT },
     input,
-    maxBuffer: Infinity,
+    maxBuffer,
   });
   // With a status, the error is only that git exited before it had read its input.
-  if (error !== undefined && status === null) {
+  if (error !== undefined && status === null && (error as NodeJS.ErrnoException).code !== 'ENOBUFS') {
     throw new InputError(`--staged, --new-since or --changed needs git, which could not be started: ${error.message}`);
   }
   return { ok: status === 0, stdout, stderr: stderr.toString().trim() };

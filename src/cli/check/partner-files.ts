@@ -2,24 +2,26 @@
 import { join } from 'node:path';
 import { existsIn, isSourcePath } from '../../discover/index.ts';
 import type { AnalysisRequest, FileSubset } from '../../engine/request.ts';
+import type { StoredFile } from '../git/list-files.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import { matchesBlob } from './changed-files.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
 export type CurrentRequest = Pick<AnalysisRequest, 'paths' | 'examples' | 'subset' | 'buffers' | 'hotspots'>;
 
-/** The source files of the base that are edited or gone. Object ids are compared, since a partial clone may lack the content. */
-export function changedSources(
-  base: Snapshot,
-  { root, fileSystem, files }: SourcedAnalysis,
-  { buffers }: CurrentRequest,
-): ReadonlySet<string> {
-  const exists = existsIn(root, fileSystem);
-  const read = new Set(files.map(({ path }) => path));
-  const isEdited = (path: string, id: string): boolean =>
-    buffers?.has(path) === true || (fileSystem ? fileSystem.stat(join(root, path))?.stamp !== id : !matchesBlob(join(root, path), id));
-  const changed = base.files.filter(({ path, id }) => (read.has(path) ? isEdited(path, id) : isSourcePath(path) && !exists(path)));
+/** The source files of the base that are edited or gone. */
+export function changedSources(base: Snapshot, current: SourcedAnalysis, request: CurrentRequest): ReadonlySet<string> {
+  const exists = existsIn(current.root, current.fileSystem);
+  const read = new Set(current.files.map(({ path }) => path));
+  const changed = base.files.filter((file) =>
+    read.has(file.path) ? isEdited(file, current, request) : isSourcePath(file.path) && !exists(file.path),
+  );
   return new Set(changed.map(({ path }) => path));
+}
+
+/** Whether a file of the base now has another text. Object ids are compared, since a partial clone may lack the content. */
+export function isEdited({ path, id }: StoredFile, { root, fileSystem }: SourcedAnalysis, { buffers }: CurrentRequest): boolean {
+  return buffers?.has(path) === true || (fileSystem ? fileSystem.stat(join(root, path))?.stamp !== id : !matchesBlob(join(root, path), id));
 }
 
 /** A finding or hotspot is paired with one of the same rule, in the same file or in a `changed` one. Undefined: all files. */

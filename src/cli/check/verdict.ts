@@ -10,19 +10,20 @@ import { isCall } from './new-calls.ts';
 import type { CheckOptions } from './run-check.ts';
 import { faultyComments } from './strict-suppressions.ts';
 
-interface Run extends Pick<Session, 'io' | 'config'> {
+interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'> {
   readonly root: string;
   /** The paths on the command line. */
   readonly given: readonly string[];
-  readonly judgedNothing: boolean;
+  /** What `--fail-on-empty` fails on. */
+  readonly isEmpty: boolean;
 }
 
 /** Whether a check fails, and how to make it pass. */
 export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): Outcome {
   const { failOn, failOnEmpty, strictInput, newSince, baseline } = options;
-  const { root, judgedNothing } = run;
+  const { root, isEmpty, incomplete } = run;
   const otherFailures = [
-    ...(judgedNothing && failOnEmpty ? ['no file was judged, which --fail-on-empty forbids'] : []),
+    ...(isEmpty && failOnEmpty && incomplete === undefined ? ['no file was judged, which --fail-on-empty forbids'] : []),
     ...(failsStrictInput(analysis, strictInput) ? ['some input could not be read in full, which strict input forbids'] : []),
     ...(faultyComments(analysis, options).length > 0 ? ['some ignore comments are faulty, which --strict-suppressions forbids'] : []),
   ];
@@ -32,8 +33,8 @@ export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): 
     failOn,
     failing: failing(analysis.findings, failOn),
     otherFailures,
-    judgedNothing,
-    incomplete: analysis.notCheckedInFull?.length,
+    judgedNothing: !analysis.files.some(({ judged }) => judged),
+    incomplete,
     isFiltered,
     isOfChanges,
     // No other command can reach text that is not on disk.

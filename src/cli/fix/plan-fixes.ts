@@ -7,7 +7,10 @@ import { Batch, editOf, startTogether } from './batch.ts';
 import type { SourceFiles } from './source-files.ts';
 import type { TypeCheck } from './type-check.ts';
 
-export type Results = Pick<Analysis, 'findings' | 'judgements' | 'warnings' | 'notes' | 'notCheckedInFull'>;
+export type Results = Pick<
+  Analysis,
+  'findings' | 'judgements' | 'warnings' | 'notes' | 'root' | 'files' | 'notJudged' | 'notCheckedInFull' | 'unreadPackages'
+>;
 export type Texts = ReadonlyMap<string, string>;
 
 /** An unsuppressed finding, followed from one version of the text to the next. */

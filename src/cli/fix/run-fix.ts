@@ -3,6 +3,8 @@ import type { AnalysisOptions, Preset } from '../../engine/result.ts';
 import { Workspace } from '../../engine/workspace.ts';
 import { toVerdict, toWarnings, wrap, type Outcome } from '../../report/index.ts';
 import { wantsColours } from '../colours.ts';
+import { exitCodeOf, incompleteOf } from '../completeness.ts';
+import { warnIfEmpty, whyEmptyRun } from '../empty-run.ts';
 import type { ExitCode } from '../io.ts';
 import { progressTo } from '../progress.ts';
 import { parseRuleIds } from '../rule-info.ts';
@@ -53,11 +55,14 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const notes = describeFixes(plan, files, dryRun, left) + typeNotes + describeScope(root, io.cwd, edited);
   await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
+  await warnIfEmpty(whyEmptyRun(plan.after, contexts, selection.paths), io);
+  const incomplete = incompleteOf(plan.after, { contexts, paths: selection.paths });
   const commands = commandsFor({ root, cwd: io.cwd, given, config, options, isFiltered: false });
   const outcome: Outcome = {
     failOn: options.failOn,
     failing: left,
-    incomplete: plan.after.notCheckedInFull?.length,
+    incomplete,
+    judgedNothing: !plan.after.files.some(({ judged }) => judged),
     waysOut: (findings) => ({
       fix: commands.fix({ safe: [], unsafe: needingUnsafe(plan).filter((finding) => findings.includes(finding)) }),
       ...(hasBaselineFile(root) ? { check: commands.check() } : { baseline: commands.baseline(findings) }),
@@ -65,7 +70,7 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
     left: dryRun ? 'would be left' : 'left',
   };
   await io.stdout.write(toVerdict(outcome, { colours: wantsColours(io), width: terminalWidth(io) }));
-  return left.length > 0 ? 1 : 0;
+  return exitCodeOf(incomplete, options.failOn, left.length > 0 ? 1 : 0);
 }
 
 /** Analyses the repository with some files edited, once for each set of texts. */
@@ -79,8 +84,18 @@ function analyserOf(options: AnalysisOptions): (texts: Texts) => Results {
     for (const path of [...overlaid, ...texts.keys()]) workspace.update(path, texts.get(path));
     overlaid = [...texts.keys()];
     // The whole analysis would keep its program in memory while the next one is built.
-    const { findings, judgements, warnings, notes, notCheckedInFull = [] } = workspace.judge();
-    const results = { findings, judgements, warnings, notes, notCheckedInFull };
+    const {
+      findings,
+      judgements,
+      warnings,
+      notes,
+      root,
+      files,
+      notJudged = {},
+      notCheckedInFull = [],
+      unreadPackages = [],
+    } = workspace.judge();
+    const results = { findings, judgements, warnings, notes, root, files, notJudged, notCheckedInFull, unreadPackages };
     known.set(texts, results);
     return results;
   };

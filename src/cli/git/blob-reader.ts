@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { checkSize, sizeLimit } from '../../discover/index.ts';
+import { checkSize, LIMITS, sizeLimit } from '../../discover/index.ts';
 import { gitBytes } from '../check/git.ts';
 import type { Io } from '../io.ts';
 import type { StoredFile } from './list-files.ts';
@@ -36,7 +36,8 @@ export class BlobReader {
 
     // Some versions of git stop at the first object that a partial clone lacks.
     if (!this.#sizes.has(id)) this.#load(repository, '--batch-check', [id]);
-    checkSize(this.#sizes.get(id) ?? 0, sizeLimit(file.path));
+    const readStart = (): Buffer => gitBytes(repository, ['cat-file', 'blob', id], this.#env, '', LIMITS.startSize).stdout;
+    checkSize(this.#sizes.get(id) ?? 0, sizeLimit(file.path), readStart);
     if (!this.#contents.has(id)) this.#load(repository, '--batch', [id]);
     return this.#contents.get(id);
   }

@@ -136,7 +136,13 @@ function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>
   const review = judgeEvidence(evidence, judging, world);
   // A fault in the inventory hides no finding, so it must not fail `--strict-input`.
   const warnings = review.looked.warnings.filter((warning) => !resultOf(evidence.inventory).warnings.includes(warning));
-  return { review, analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings }, literals: evidence.literals };
+  // The review runs searches of its own, after the analysis.
+  const notCheckedInFull = [...new Set([...(evidence.analysis.notCheckedInFull ?? []), ...(world?.incompleteFiles ?? [])])].sort();
+  return {
+    review,
+    analysis: { ...evidence.analysis, root: judging.root, sites: [], warnings, notCheckedInFull },
+    literals: evidence.literals,
+  };
 }
 
 /** Undefined if the evidence lacks a result, or the checklist fails. A fresh analysis computes the one and reports the other. */

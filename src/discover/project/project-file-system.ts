@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { DISK, type DirectoryEntry, type FileSystem, type FileType } from '../file-system.ts';
-import { checkSize, sizeLimit } from '../limits.ts';
+import { limitedBytes } from '../limits.ts';
 import { portablePath } from '../named-files.ts';
 import { isOnDisk, type MorphFileSystem, type MorphProject } from './morph-project.ts';
 
@@ -45,7 +45,7 @@ export function projectFileSystem(project: MorphProject, texts: Texts): FileSyst
     },
     read(file) {
       const text = texts.get(file);
-      return text === undefined ? saved.read(file) : bytesOf(file, text);
+      return text === undefined ? saved.read(file) : limitedBytes(file, text);
     },
     realPath: (file) => realPlace(saved, file),
     stat(file) {
@@ -67,7 +67,7 @@ function savedFiles(project: MorphProject): FileSystem {
       host
         .readDirSync(nameIn(host, directory))
         .map(({ name, isFile, isDirectory, isSymlink }) => ({ name: path.basename(name), ...fileType(isFile, isDirectory, isSymlink) })),
-    read: (file) => bytesOf(file, host.readFileSync(nameIn(host, file))),
+    read: (file) => limitedBytes(file, host.readFileSync(nameIn(host, file))),
     realPath: (file) => path.resolve(host.realpathSync(nameIn(host, file))),
     stat(file) {
       const name = nameIn(host, file);
@@ -104,11 +104,6 @@ function listingsOf(texts: Texts): ReadonlyMap<string, ReadonlyMap<string, Direc
     }
   }
   return listings;
-}
-
-function bytesOf(file: string, text: string): Buffer {
-  checkSize(Buffer.byteLength(text), sizeLimit(file));
-  return Buffer.from(text);
 }
 
 function fileType(isFile: boolean, isDirectory: boolean, isLink = false): FileType {

@@ -4,6 +4,7 @@
  */
 import type { Fallacy, FileContext, Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import type { BranchPlace, ListedRisk, NewlyClosedRisk, Place, ReviewedHotspot, Tool } from '../../../checklist/index.ts';
+import type { Incomplete } from './incomplete.ts';
 
 export interface CheckReport {
   readonly $schema: string;
@@ -73,7 +74,9 @@ export interface Summary {
   readonly filesJudged: number;
   /** Requested files that no rule ran on, by reason. */
   readonly filesNotJudged?: Readonly<Record<string, number>>;
-  /** The paths of the files that had an internal fault, or were too large, too deep or not open to read; absent without any. */
+  /** Absent if the run is complete. */
+  readonly incomplete?: Incomplete;
+  /** As in the analysis, so also those that the merge base could not check either; absent without any. */
   readonly notCheckedInFull?: readonly string[];
   /** How many of those are among `filesJudged`, because rules ran on them; absent without any. */
   readonly filesJudgedInPart?: number;

@@ -1,7 +1,7 @@
 import type { BranchPlace, ListedRisk } from '../../../checklist/index.ts';
 import type { Finding, Severity } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
-import { incompleteLines } from './incomplete.ts';
+import { incompleteClause, incompleteSteps } from './incomplete.ts';
 import { closedLines, missingRisks, riskLevel, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { messageLines } from './message-lines.ts';
 import { howToAnswer, placeLabel, placeMessage } from './new-places.ts';
@@ -16,7 +16,6 @@ import { visible } from '../../base/visible.ts';
 /** For a finding that does not fail the run. */
 const COMMANDS: Readonly<Record<Severity, string>> = { critical: 'error', high: 'error', medium: 'warning', low: 'notice' };
 const MAX_RELATED = 5;
-const MAX_UNCHECKED = 10;
 
 /**
  * GitHub Actions workflow commands: one annotation for each finding that is not suppressed and each listed risk or place, then the summary and the verdict.
@@ -38,7 +37,7 @@ export function toGithub(report: CheckReport, outcome: Outcome, pathPrefix: stri
   ]);
   const drafts = reviewerRisks.filter(({ proposed }) => proposed).map(riskAnnotation);
   const annotations = [
-    ...uncheckedAnnotations(report, pathPrefix),
+    ...uncheckedAnnotations(outcome),
     ...incompleteAnnotations(report, pathPrefix),
     ...worstFirst,
     ...places.map((place) => placeAnnotation(place, launcher)),
@@ -49,10 +48,10 @@ export function toGithub(report: CheckReport, outcome: Outcome, pathPrefix: stri
 }
 
 /** One for all files that were not checked in full, so that they cannot crowd out the findings. */
-function uncheckedAnnotations({ summary: { notCheckedInFull: paths = [] } }: CheckReport, pathPrefix: string): readonly string[] {
-  const named = paths.slice(0, MAX_UNCHECKED).map((path) => pathPrefix + path);
-  const more = paths.length > named.length ? [`and ${paths.length - named.length} more`] : [];
-  return incompleteLines(paths.length).map((line) => command('warning', { title: 'fallacies/incomplete' }, [line, ...named, ...more]));
+function uncheckedAnnotations({ incomplete, failOn }: Outcome): readonly string[] {
+  if (incomplete === undefined) return [];
+  const lines = [`Incomplete: ${incompleteClause(incomplete)}.`, ...incompleteSteps(incomplete).flatMap(stepLines)];
+  return [command(failOn === 'never' ? 'warning' : 'error', { title: 'fallacies/incomplete' }, lines)];
 }
 
 function incompleteAnnotations(report: CheckReport, pathPrefix: string): readonly string[] {

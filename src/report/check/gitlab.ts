@@ -1,6 +1,7 @@
 import type { Severity } from '../../../rules/shared/core/finding.ts';
 import type { CheckReport } from './check-report.ts';
 import { toJson } from '../json.ts';
+import { incompleteClause } from './incomplete.ts';
 import { missingRisks, riskMessage, RISKS_RULE, shownAt } from './listed-risks.ts';
 import { visible } from '../../base/visible.ts';
 
@@ -37,17 +38,24 @@ export function toGitlab(report: CheckReport, pathPrefix: string): string {
   ]);
 }
 
-/** The format has no status for a run, so an issue says that risks are missing. */
+/** The format has no status for a run, so issues say what is missing from it. */
 function incompleteIssues(report: CheckReport, pathPrefix: string): readonly object[] {
+  const issue = (id: string, description: string, path: string, line = 1): object => ({
+    check_name: 'fallacies/incomplete',
+    description: visible(description),
+    severity: 'blocker',
+    fingerprint: `${pathPrefix}fallacies/incomplete${id}`,
+    location: { path: pathPrefix + path, lines: { begin: line, end: line } },
+  });
+  const { incomplete, nothingJudged } = report.summary;
   const missing = missingRisks(report);
-  if (!missing) return [];
+  const ofFiles = (incomplete?.paths ?? []).map((path) => {
+    const cause = report.warnings.find((warning) => warning.path === path && warning.about !== 'suppression');
+    return issue(`/file/${path}`, `${incompleteClause({ paths: [path] })}${cause ? `: ${cause.message}` : '.'}`, path, cause?.line);
+  });
   return [
-    {
-      check_name: 'fallacies/incomplete',
-      description: visible(missing.message),
-      severity: 'blocker',
-      fingerprint: `${pathPrefix}fallacies/incomplete`,
-      location: { path: pathPrefix + missing.path, lines: { begin: missing.line, end: missing.line } },
-    },
+    ...(missing ? [issue('', missing.message, missing.path, missing.line)] : []),
+    ...(incomplete?.paths.length === 0 ? [issue('/empty', `No file was judged: ${nothingJudged ?? ''}`, 'package.json')] : []),
+    ...ofFiles,
   ];
 }

@@ -3,7 +3,6 @@ import { groupBy } from '../../base/group-by.ts';
 import type { CheckReport } from './check-report.ts';
 import { byRank, findingsOf } from './entries.ts';
 import { fixFirst } from './fix-first.ts';
-import { incompleteLines } from './incomplete.ts';
 import { messageLines } from './message-lines.ts';
 import { closingSentence, riskMessage, riskTitle, shownAt } from './listed-risks.ts';
 import { code, section, table, text } from '../markdown-text.ts';
@@ -12,7 +11,7 @@ import { printedId } from '../review/phrases.ts';
 import { withCodeSpans } from '../review/prose.ts';
 import { summaryLine } from './summary-line.ts';
 import { whyNew } from './untouched.ts';
-import { verdictOf, type Outcome } from './verdict.ts';
+import { verdictsOf, type Outcome, type Verdict } from './verdict.ts';
 
 /** GitHub rejects a summary above 1 MiB. */
 const MAX_ROWS = 100;
@@ -23,7 +22,7 @@ export function toJobSummary(report: CheckReport, outcome: Outcome, { complete =
   const [maxRows, maxCallers] = complete ? [Infinity, Infinity] : [MAX_ROWS, MAX_CALLERS];
   const warnings = report.warnings.map(({ path, line, message }) => [code(line === undefined ? path : `${path}:${line}`), text(message)]);
   const blocks = [
-    ...verdictBlocks(outcome),
+    ...verdictsOf(outcome).flatMap(verdictBlocks),
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
@@ -32,13 +31,11 @@ export function toJobSummary(report: CheckReport, outcome: Outcome, { complete =
     ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
     ...firstRows(['Severity', 'Id', 'Risk that this change closes', 'Outcome'], closedRows(report), maxRows),
     ...firstRows(['Where', 'Warning'], warnings, maxRows),
-    ...incompleteLines(report.summary.notCheckedInFull?.length).map((line) => `**${line}**`),
   ];
   return `${section('## fallacies', ...blocks)}\n`;
 }
 
-function verdictBlocks(outcome: Outcome): readonly string[] {
-  const { word, clause, steps } = verdictOf(outcome);
+function verdictBlocks({ word, clause, steps }: Verdict): readonly string[] {
   const items = steps.map((step) => `- ${[withCode(step.text), ...step.code.map(code)].join('<br>')}`);
   return [`**${word}:** ${text(clause)}.`, items.join('\n')];
 }

@@ -26,8 +26,10 @@ export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
     also: place.also.map(prefixed),
     ...(place.changed && { changed: place.changed.map(prefixed) }),
   }));
+  const { incomplete } = report.summary;
   return {
     ...report,
+    ...(incomplete && { summary: { ...report.summary, incomplete: { paths: incomplete.paths.map((path) => prefix + path) } } }),
     findings,
     ...(report.hotspots && { hotspots: report.hotspots.map(relocate) }),
     ...(places && { places }),

@@ -1,6 +1,7 @@
-import type { Log, Notification, ReportingDescriptor, Run } from 'sarif';
+import type { Invocation, Log, Notification, ReportingDescriptor, Run } from 'sarif';
 import type { CheckReport, RuleInfo, Warning } from './check-report.ts';
 import { toJson } from '../json.ts';
+import { incompleteClause } from './incomplete.ts';
 import { missingRisks } from './listed-risks.ts';
 import { prefixPaths } from './prefix-paths.ts';
 import { helpAsMarkdown, helpAsText } from '../rule-help.ts';
@@ -48,7 +49,7 @@ export function toSarif(
 }
 
 function runOf(report: CheckReport, rulePage: RulePage, category: string, source: ReadSource): Run {
-  const { tool, rules, findings, reviewerRisks, warnings, notes } = report;
+  const { tool, rules, findings, reviewerRisks } = report;
   const positions = new Map(rules.map(({ id }, index) => [id, index]));
   return {
     tool: {
@@ -63,11 +64,26 @@ function runOf(report: CheckReport, rulePage: RulePage, category: string, source
     ...(category !== '' && { automationDetails: { id: category.endsWith('/') ? category : `${category}/` } }),
     columnKind: 'utf16CodeUnits',
     originalUriBaseIds: { SRCROOT: { description: { text: 'The root of the repository.' } } },
-    invocations: [{ executionSuccessful: !missingRisks(report), toolExecutionNotifications: [...warnings.map(warn), ...notes.map(note)] }],
+    invocations: [invocationOf(report)],
     results: [
       ...findings.map((finding) => resultOf(finding, positions.get(finding.rule))),
       ...(reviewerRisks ?? []).map((risk) => riskResult(risk, rules.length, source)),
     ],
+  };
+}
+
+/** Code scanning closes the alerts that a successful run leaves out. */
+function invocationOf(report: CheckReport): Invocation {
+  const { summary, warnings, notes } = report;
+  const { incomplete } = summary;
+  const errors = (incomplete ? [incomplete] : []).map((one): Notification => ({
+    level: 'error',
+    message: { text: `Incomplete: ${incompleteClause(one)}.` },
+    locations: one.paths.map((path) => placeInFile(path)),
+  }));
+  return {
+    executionSuccessful: incomplete === undefined && !missingRisks(report),
+    toolExecutionNotifications: [...errors, ...warnings.map(warn), ...notes.map(note)],
   };
 }
 

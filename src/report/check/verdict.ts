@@ -5,7 +5,7 @@ import { count } from '../markdown-text.ts';
 import { createPalette } from '../palette.ts';
 import { wrap } from '../wrap.ts';
 import { bySeverity } from './entries.ts';
-import { incompleteLines, notCheckedClause } from './incomplete.ts';
+import { incompleteClause, incompleteSteps, type Incomplete } from './incomplete.ts';
 import { stepsFor, type Step, type WaysOut } from './ways-out.ts';
 
 export interface Outcome {
@@ -15,8 +15,7 @@ export interface Outcome {
   /** Why else the run fails, as clauses. */
   readonly otherFailures?: readonly string[];
   readonly judgedNothing?: boolean;
-  /** How many files were not checked in full. */
-  readonly incomplete?: number | undefined;
+  readonly incomplete?: Incomplete | undefined;
   /** Old findings were left out. */
   readonly isFiltered?: boolean;
   /** Only changed files were reported. */
@@ -33,35 +32,41 @@ interface VerdictOptions {
 }
 
 export interface Verdict {
-  readonly word: 'Passed' | 'Incomplete' | 'Failed';
+  readonly word: 'Passed' | 'Nothing to check' | 'Incomplete' | 'Failed';
   /** Completes the sentence that the word begins. */
   readonly clause: string;
   readonly steps: readonly Step[];
 }
 
-export function toVerdict(outcome: Outcome, { colours, width }: VerdictOptions): string {
+export function toVerdict(outcome: Outcome, options: VerdictOptions): string {
+  return printVerdicts(verdictsOf(outcome), options);
+}
+
+export function printVerdicts(verdicts: readonly Verdict[], { colours, width }: VerdictOptions): string {
   const palette = createPalette(colours);
-  const { word, clause, steps } = verdictOf(outcome);
-  const wrapped = (line: string, indent = '    '): string => wrap(line, width, indent);
-  return [
-    wrapped(`${(word === 'Failed' ? palette.red : palette.bold)(`${word}:`)} ${clause}.`),
-    ...steps.flatMap(({ text, code }) => [wrapped(`  ${visible(text)}`, '  '), ...code.map((line) => `    ${visible(line)}`)]),
-    ...(word === 'Failed' ? incompleteLines(outcome.incomplete) : []).map((line) => wrapped(line)),
-  ]
+  return verdicts
+    .flatMap(({ word, clause, steps }) => [
+      wrap(`${(word === 'Failed' || word === 'Incomplete' ? palette.red : palette.bold)(`${word}:`)} ${clause}.`, width, '    '),
+      ...steps.flatMap(({ text, code }) => [wrap(`  ${visible(text)}`, width, '  '), ...code.map((line) => `    ${visible(line)}`)]),
+    ])
     .map((line) => `${line}\n`)
     .join('');
 }
 
-export function verdictOf(outcome: Outcome): Verdict {
-  const { failing, otherFailures = [], incomplete = 0, waysOut } = outcome;
+/** One verdict, or two if a run fails and is also incomplete. */
+export function verdictsOf(outcome: Outcome): readonly Verdict[] {
+  const { failing, otherFailures = [], incomplete, judgedNothing, waysOut } = outcome;
   const reasons = [...(failing.length > 0 ? [failingText(outcome)] : []), ...otherFailures];
-  if (reasons.length > 0) {
-    const steps = failing.length === 0 ? [] : stepsFor(failing.toSorted(bySeverity), waysOut(failing));
-    return { word: 'Failed', clause: reasons.join(', and '), steps };
-  }
-  if (incomplete === 0) return { word: 'Passed', clause: passingText(outcome), steps: [] };
-  const clause = `${passingText({ ...outcome, judgedNothing: false })}, but ${notCheckedClause(incomplete)}`;
-  return { word: 'Incomplete', clause, steps: [] };
+  const steps = failing.length === 0 ? [] : stepsFor(failing.toSorted(bySeverity), waysOut(failing));
+  const failed: readonly Verdict[] = reasons.length === 0 ? [] : [{ word: 'Failed', clause: reasons.join(', and '), steps }];
+  if (incomplete !== undefined) return [...failed, incompleteVerdict(incomplete)];
+  if (failed.length > 0) return failed;
+  if (judgedNothing) return [{ word: 'Nothing to check', clause: 'this run has no file that the rules apply to', steps }];
+  return [{ word: 'Passed', clause: passingText(outcome), steps }];
+}
+
+export function incompleteVerdict(incomplete: Incomplete): Verdict {
+  return { word: 'Incomplete', clause: incompleteClause(incomplete), steps: incompleteSteps(incomplete) };
 }
 
 function levelOf(failOn: Outcome['failOn']): string {
@@ -74,8 +79,7 @@ function failingText({ failing: { length }, failOn, left }: Outcome): string {
   return `${findings} ${left === 'left' ? `${length === 1 ? 'is' : 'are'} left` : left}`;
 }
 
-function passingText({ failOn, left, judgedNothing, isFiltered, isOfChanges }: Outcome): string {
-  if (judgedNothing) return 'no file was judged, so nothing could fail the run';
+function passingText({ failOn, left, isFiltered, isOfChanges }: Outcome): string {
   if (failOn === 'never') return 'no finding fails a run with --fail-on never';
   const found = isOfChanges ? 'was found in the changed files' : 'was found';
   return `no ${isFiltered ? 'new ' : ''}finding of ${levelOf(failOn)} ${left === undefined ? found : left === 'left' ? 'is left' : left}`;
