@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { deadLinks, relativeLinks, tokensOf } from './support/markdown.ts';
-import { RELEASED_LINKS } from './support/released-links.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 
@@ -24,8 +23,7 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/
   },
 );
 
-const isPointer = (page: string) => /^Moved to .+\n$/.test(readFileSync(path.join(root, page), 'utf8'));
-const written = pagesIn('docs').filter((page) => !isPointer(page));
+const written = pagesIn('docs');
 // The old advice belongs to the changelog, which links to it.
 const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page) && page !== 'docs/old-advice.md');
 
@@ -54,10 +52,6 @@ it('gives each release in the changelog a date and the same headings, in order',
     // An older release leaves out the headings that it has nothing for.
     expect(headings, title).toEqual(order.filter((heading) => heading === order[0] || headings.includes(heading)));
   }
-});
-
-it('keeps every path and anchor that a release printed', () => {
-  expect(deadLinks(path.join(root, 'README.md'), RELEASED_LINKS)).toEqual([]);
 });
 
 it('cites no source file of the catalog on a page of the package, which lacks those files', () => {

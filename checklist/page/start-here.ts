@@ -24,6 +24,7 @@ export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun |
   };
   // A cached review knows only the functions that were asked for, so they are looked up whatever the answers are.
   const owners = new Map(reviewed.hotspots.map(({ fingerprint, location }) => [fingerprint, ownerOf(placeOf(location))]));
+  for (const risk of systemRisks) for (const site of failingSites(risk, guidelines)) ownerOf(site);
   const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
   const edgeOfCall = new Map(
     system.edges.flatMap((edge) =>

@@ -24,14 +24,13 @@ it('matches nothing outside the root', async () => {
 it.each<[object, readonly string[], string?]>([
   [{ rules: 'require-timeout', paths: 'src/a.ts' }, ['src/a.ts']],
   [{ rules: new Set(['require-backoff']) }, []],
-  [{ rules: null, preset: null, contexts: null, onProgress: null, config: null, buffers: false, workers: 'auto' }, BOTH],
+  [{ rules: null, preset: null, contexts: null, onProgress: null, config: null, buffers: false }, BOTH],
   [{ contexts: 'server,browser' }, BOTH],
   [{ contexts: ['server', false] }, BOTH, "unknown context 'false'"],
   [{ buffers: new Map([['src/a.ts', '']]).entries() }, ['src/b.ts']],
   [{ examples: true }, BOTH, 'not a list of folders'],
   [{ buffers: ['src/a.ts'] }, BOTH, 'has no text'],
   [{ hotspots: 'yes' }, BOTH, 'so it is off'],
-  [{ subset: { files: ['src/a.ts'] } }, ['src/a.ts'], 'is internal'],
 ])('runs with %j', async (options, expected, warning) => {
   const analysis = await analyse({ root: scratch(FILES), ...options });
   expect(reported(analysis)).toEqual(expected);

@@ -72,7 +72,6 @@ describe('an item without a recognised site', () => {
   ])('%s is left to review beside a %s', async (id, feature, code) => {
     expect(itemOf(await reviewOf(api(code)), id)).toMatchObject({
       verdict: 'review',
-      undecided: 'not-checked',
       because: expect.stringContaining('Looked for') as string,
       appliesBecause: { feature },
     });

@@ -4,6 +4,8 @@ import { toHtml, toMarkdown } from '../../src/report/index.ts';
 import { meta } from '../support/analysis-literals.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
+import { analysisOf, entryPointsOf, madeFrom, waitingEntries } from '../support/system-model.ts';
+import { backgroundRow, backgroundSites } from '../../checklist/sections/background-work.ts';
 
 const SETUP = `import { Pool } from 'pg'; import express from 'express'; import cron from 'node-cron'; import Redis from 'ioredis';
 const db = new Pool(); const app = express(); const redis = new Redis(); app.listen(80);
@@ -29,12 +31,14 @@ const CLAIM = `async function tick() {
 
 async function reviewOf(driver: string, work = POLL): Promise<Review> {
   const root = scratch({ 'server.ts': [SETUP, work, driver].join('\n') });
-  const review = buildReview(await analyse({ root, contexts: ['server'], preset: 'all' }), meta());
+  const analysis = await analyse({ root, contexts: ['server'], preset: 'all' });
+  const review = madeFrom(analysis, buildReview(analysis, meta()));
   expect(violations('review', JSON.parse(JSON.stringify(review)))).toEqual([]);
   return review;
 }
 
-const pollersOf = ({ services = [] }: Review) => services.flatMap(({ entryPoints }) => entryPoints).filter(({ poller }) => poller);
+const pollersOf = (review: Review) => entryPointsOf(review).filter(({ poller }) => poller);
+const backgroundOf = (review: Review) => backgroundSites(analysisOf(review)).map((site) => ({ ...backgroundRow(site), site }));
 const verdictOf = ({ guidelines }: Review, id: string) => guidelines.flatMap(({ items }) => items).find((item) => item.id === id)?.verdict;
 
 describe('a poller', () => {
@@ -61,7 +65,7 @@ describe('a poller', () => {
   ])('is an entry point whose pause is no retry delay: %s', async (code, kind) => {
     const review = await reviewOf(code);
     expect(pollersOf(review)).toMatchObject([{ name: 'poll jobs', by: 'cron', poller: kind }]);
-    expect(review.background).toMatchObject([{ driver: { kind, periodMs: 2000 }, source: { name: 'jobs' }, delay: { state: 'not-seen' } }]);
+    expect(backgroundOf(review)).toMatchObject([{ driver: { kind, periodMs: 2000 }, source: { name: 'jobs' } }]);
     expect(review.findings.map(({ rule }) => rule).filter((rule) => /backoff|jitter|retry/.test(rule))).toEqual([]);
     expect(verdictOf(review, '3.1')).not.toBe('n/a');
   });
@@ -76,12 +80,12 @@ describe('a poller', () => {
     'async function run() { try { await tick(); } catch { setTimeout(run, 2000); } } run();',
   ])('is not: %s', async (code) => {
     const review = await reviewOf(code);
-    expect([pollersOf(review), review.background]).toEqual([[], undefined]);
+    expect([pollersOf(review), backgroundOf(review)]).toEqual([[], []]);
   });
 
   it('is listed, but is no entry point, if nothing starts it', async () => {
     const review = await reviewOf('export function start() { setInterval(tick, 2000); }');
-    expect([pollersOf(review), review.background]).toMatchObject([[], [{ driver: { startNotSeen: true } }]]);
+    expect([pollersOf(review), backgroundOf(review)]).toMatchObject([[], [{ driver: { startNotSeen: true } }]]);
   });
 
   it.each([
@@ -105,7 +109,7 @@ describe('a poller', () => {
     [`for (const job of await redis.zrangebyscore('due', 0, Date.now())) await redis.zrem('due', job)`, ['due']],
     [`for (const job of await redis.lrange('due', 0, -1)) await redis.lrem('other', 1, job)`, []],
   ])('consumes what it selects: %s', async (work, names) => {
-    const { background = [] } = await reviewOf(`setInterval(async () => { ${work}; }, 2000);`, '');
+    const background = backgroundOf(await reviewOf(`setInterval(async () => { ${work}; }, 2000);`, ''));
     expect(background.map(({ source }) => source.name)).toEqual(names);
   });
 
@@ -135,20 +139,20 @@ describe('a poller', () => {
   });
 
   it('is one entry point if it is also a consumer', async () => {
-    const { services = [], background } = await reviewOf(
+    const review = await reviewOf(
       `import { SQSClient, ReceiveMessageCommand } from '@aws-sdk/client-sqs';
       const sqs = new SQSClient({});
       async function run() { await db.query('SELECT 1'); while (true) { const { Messages } = await sqs.send(new ReceiveMessageCommand({ QueueUrl: 'mail' })); for (const one of Messages) await fetch(one.Body); } }
       run();`,
       '',
     );
-    expect(services.flatMap(({ entryPoints }) => entryPoints)).toHaveLength(1);
-    expect(background).toMatchObject([{ driver: { kind: 'loop' }, source: { kind: 'queue' } }]);
+    expect(entryPointsOf(review)).toHaveLength(1);
+    expect(backgroundOf(review)).toMatchObject([{ driver: { kind: 'loop' }, source: { kind: 'queue' } }]);
   });
 
   it('waits only for the calls in its loop', async () => {
-    const { entries } = await reviewOf('await db.query("SELECT 1"); while (true) { await redis.brpop("mail", 5); }', '');
-    expect(entries).toMatchObject([{ name: 'poll mail', poller: 'loop', calls: [{ name: 'redis.brpop' }], requests: { more: false } }]);
+    const entries = waitingEntries(await reviewOf('await db.query("SELECT 1"); while (true) { await redis.brpop("mail", 5); }', ''));
+    expect(entries).toMatchObject([{ name: 'poll mail', poller: 'loop', latency: { calls: [{ callee: 'redis.brpop' }] } }]);
   });
 });
 
@@ -159,7 +163,7 @@ describe('the table of background work', () => {
     ['0 3 * * *', 86_400_000],
     ['0 3 * * 1', undefined],
   ])('has the period of the schedule %s', async (expression, ms) => {
-    const { background = [] } = await reviewOf(`cron.schedule('${expression}', tick);`);
+    const background = backgroundOf(await reviewOf(`cron.schedule('${expression}', tick);`));
     expect(background.map(({ driver }) => [driver?.kind, driver?.periodMs])).toEqual([['schedule', ms]]);
   });
 
@@ -168,11 +172,10 @@ describe('the table of background work', () => {
     ['app.post("/work", async (req, res) => res.json(await tick()));', 'request'],
   ])('joins the claim and the retry of %s', async (code, kind) => {
     const review = await reviewOf(code, CLAIM);
-    expect(review.background).toMatchObject([
+    expect(backgroundOf(review)).toMatchObject([
       {
         driver: { kind },
         claim: { text: 'sets running', at: { line: 5 } },
-        recovery: { state: 'not-seen' },
         attempts: { text: 'at most 5' },
       },
     ]);
@@ -183,7 +186,7 @@ describe('the table of background work', () => {
   it('counts a recovered claim as a lease', async () => {
     const reap = `UPDATE jobs SET status = 'pending' WHERE status = 'running' AND locked_at < now() - interval '5 minutes'`;
     const review = await reviewOf(`setInterval(async () => { await db.query("${reap}"); await tick(); }, 1000);`, CLAIM);
-    expect(review.background).toMatchObject([{ recovery: { state: 'seen', at: { line: 15 } } }]);
+    expect(backgroundOf(review)).toMatchObject([{ site: { claim: { recovery: { start: { line: 15 } } } } }]);
     expect(verdictOf(review, '4.5')).not.toBe('n/a');
   });
 
@@ -199,12 +202,14 @@ describe('the table of background work', () => {
         }
       }
     }`;
-    expect((await reviewOf('setInterval(tick, 1000);', work)).background).toMatchObject([{ attempts: { text } }]);
+    expect(backgroundOf(await reviewOf('setInterval(tick, 1000);', work))).toMatchObject([{ attempts: { text } }]);
   });
 
   it('names a claimed column as it is written', async () => {
     const claim = `running_since = now() WHERE (running_since IS NULL OR running_since < now() - interval '1 hour') AND`;
-    const { background } = await reviewOf('setInterval(tick, 1000);', CLAIM.replace("status = 'running', locked_at = now() WHERE", claim));
+    const background = backgroundOf(
+      await reviewOf('setInterval(tick, 1000);', CLAIM.replace("status = 'running', locked_at = now() WHERE", claim)),
+    );
     expect(background).toMatchObject([{ claim: { text: 'sets running_since' } }]);
   });
 

@@ -11,7 +11,7 @@ const save = (id) => db.query('INSERT INTO crates (id) VALUES ($1) ON CONFLICT D
 async function outcomeOf(code: string): Promise<{ verdict: string | undefined; row: string }> {
   const root = scratch({ 'package.json': MANIFEST, 'main.ts': `${SETUP}\n${code}` });
   const { guidelines, workers = [] } = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review;
-  const facts = workers.flatMap(({ attempts, failure }) => [...attempts, ...failure]);
+  const facts = workers.flatMap(({ attempts }) => attempts);
   return {
     verdict: guidelines.flatMap(({ items }) => items).find(({ id }) => id === '3.8')?.verdict,
     row: facts.map(({ text }) => text).join(' | '),
@@ -33,22 +33,22 @@ await line.consume('crates', async (message) => {
     'line.nack(message, false, !message.fields.redelivered);',
     'if (message.fields.redelivered) line.reject(message, false); else line.nack(message);',
   ])('passes with %s', async (code) => {
-    expect(await outcomeOf(consumer(code))).toEqual({ verdict: 'pass', row: 'limited | in a dead-letter queue, if uncaught' });
+    expect(await outcomeOf(consumer(code))).toEqual({ verdict: 'pass', row: 'limited' });
   });
 
   it.each([
-    ['throw error;', 'no limit seen | back in its queue: the handler throws'],
-    ['line.nack(message);', 'no limit seen | back in its queue: the handler requeues it'],
-    ['console.error(error);', 'was not seen to reject it'],
-    ['line.nack(message, false, error.transient);', 'was not seen to reject it'],
-    ['if (error.permanent) line.nack(message, false, false);', 'was not seen to reject it'],
-    ['if (error.permanent) line.reject(message, false); else line.nack(message);', 'was not seen to reject it'],
-    ['line.nack(message, false, false); throw error;', 'was not seen to reject it'],
+    ['throw error;', 'no limit seen'],
+    ['line.nack(message);', 'no limit seen'],
+    ['console.error(error);', 'RabbitMQ may redeliver'],
+    ['line.nack(message, false, error.transient);', 'RabbitMQ may redeliver'],
+    ['if (error.permanent) line.nack(message, false, false);', 'RabbitMQ may redeliver'],
+    ['if (error.permanent) line.reject(message, false); else line.nack(message);', 'RabbitMQ may redeliver'],
+    ['line.nack(message, false, false); throw error;', 'RabbitMQ may redeliver'],
   ])('stays open with %s', async (code, text) => {
     const { verdict, row } = await outcomeOf(consumer(code));
     expect(verdict).toBe('partial');
     expect(row).toContain(text);
-    expect(row).not.toMatch(/limited|in a dead-letter queue/);
+    expect(row).not.toMatch(/limited/);
   });
 });
 
@@ -57,10 +57,8 @@ describe('the row of a KafkaJS consumer', () => {
   const consumer = (ofClient: string, own: string) => `const consumer = new Kafka({ ${ofClient} }).consumer({ groupId: 'g', ${own} });
 await consumer.run({ eachMessage: async ({ message }) => { await save(message.value); } });`;
 
-  it('names the errors that stop it', async () => {
-    expect((await outcomeOf(consumer('', ''))).row).toMatch(
-      /^no limit .* stops on a thrown TypeError, SyntaxError, RangeError or ReferenceError$/,
-    );
+  it('has no limit', async () => {
+    expect((await outcomeOf(consumer('', ''))).row).toMatch(/^no limit$/);
   });
 
   it.each([

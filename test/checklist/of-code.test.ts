@@ -3,17 +3,21 @@ import { analyse, buildReview, type Review } from '../../src/index.ts';
 import { toMarkdown } from '../../src/report/index.ts';
 import { meta } from '../support/analysis-literals.ts';
 import { scratch } from '../support/scratch.ts';
+import { analysisOf, madeFrom, waitingEntries } from '../support/system-model.ts';
 
 async function reviewOf(files: Readonly<Record<string, string>>): Promise<Review> {
-  return buildReview(await analyse({ root: scratch(files), contexts: ['server'], preset: 'all' }), meta());
+  const analysis = await analyse({ root: scratch(files), contexts: ['server'], preset: 'all' });
+  return madeFrom(analysis, buildReview(analysis, meta()));
 }
+
+const lockRows = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'locks')?.rows ?? [];
 
 describe('the dependencies of a service', () => {
   async function rowsOf(text: string, others: Readonly<Record<string, string>> = {}): Promise<readonly string[]> {
-    const { dependencies } = await reviewOf({ ...others, 'service.ts': text });
-    return dependencies.map(({ name, calls, timeouts, latency, idempotency }) =>
+    const { serviceDependencies = [] } = await reviewOf({ ...others, 'service.ts': text });
+    return serviceDependencies.map(({ peer, calls, timeouts, latency, idempotency }) =>
       [
-        name,
+        peer,
         calls,
         timeouts
           .map((one) => one.text)
@@ -32,11 +36,7 @@ describe('the dependencies of a service', () => {
       export const once = () => ask(4000);
       export async function thrice() { for (let n = 0; n < 3; n++) { try { return await ask(2000); } catch {} } throw new Error('gone'); }
       export const quick = () => read({ signal: AbortSignal.timeout(500) });`),
-    ).toEqual([
-      'ask | 2 | 2 s (per call), 4 s (per call) | 6 s = 3 × 2 s | reads only',
-      'fetch | 2 | as its callers set it | 6 s = 3 × 2 s | reads only',
-      'read | 1 | 500 ms (per call) | 500 ms | reads only',
-    ]);
+    ).toEqual(['stock.acme.dev | 2 | 2 s (per call), 4 s (per call), 500 ms (per call) | 6 s = 3 × 2 s | reads only']);
   });
 
   it("count Prisma calls under the adapter, with the adapter's timeout", async () => {
@@ -44,14 +44,14 @@ describe('the dependencies of a service', () => {
       await rowsOf(`import { PrismaClient } from '@prisma/client'; import { PrismaPg } from '@prisma/adapter-pg';
       const db = new PrismaClient({ adapter: new PrismaPg({ host: 'db', query_timeout: 3000 }) });
       export const all = () => db.order.findMany(); export const one = (id: string) => db.order.findUnique({ where: { id } });`),
-    ).toEqual([expect.stringMatching(/^new PrismaPg \| 2 \| 3 s .* \| 3 s \| reads only$/)]);
+    ).toEqual([expect.stringMatching(/^PostgreSQL \(db\) \| 2 \| 3 s .* \| 3 s \| reads only$/)]);
   });
 
   it('apply the timeout of the only Mongoose connection to model calls', async () => {
     expect(
       await rowsOf(`import mongoose from 'mongoose'; await mongoose.connect('mongodb://db', { socketTimeoutMS: 90_000 });
       const Order = mongoose.model('Order', new mongoose.Schema({})); export const add = () => Order.create({});`),
-    ).toEqual(['mongoose.connect | 1 | 90 s (idle) | 90 s | writes']);
+    ).toEqual(['MongoDB (db) | 1 | 90 s (idle) | 90 s | writes']);
   });
 
   it('attribute a pool parameter to the pool created in the same package', async () => {
@@ -59,8 +59,7 @@ describe('the dependencies of a service', () => {
       `import { Pool } from 'pg'; export const pool = new Pool({ host: 'db', query_timeout: ${String(ms)} }); register(pool);`;
     const others = { 'package.json': '{}', 'reports/package.json': '{}', 'reports/pool.ts': made(60_000), 'pool.ts': made(2000) };
     expect(await rowsOf("import type { Pool } from 'pg'; export const all = (pool: Pool) => pool.query('SELECT 1');", others)).toEqual([
-      expect.stringMatching(/^new Pool \| 1 \| 2 s .* \| 2 s /),
-      expect.stringMatching(/^new Pool \| 0 /),
+      expect.stringMatching(/^PostgreSQL \(db\) \| 1 \| 2 s .* \| 2 s /),
     ]);
   });
 
@@ -68,12 +67,12 @@ describe('the dependencies of a service', () => {
     expect(
       await rowsOf(`import knex from 'knex'; const stages = { live: { client: 'pg', connection: { host: 'db' } } };
       const db = knex(stages[process.env.STAGE] || {}); export const all = () => db('orders').select();`),
-    ).toEqual([expect.stringMatching(/^knex \| 1 \| none \| unbounded: /)]);
+    ).toEqual([expect.stringMatching(/^SQL database \| 1 \| none \| unbounded: /)]);
   });
 
   it('do not show writes as keyed when only the retried one has a key', async () => {
     const pay = `export async function pay(key: string) { for (let n = 0; n < 3; n++) { try { return await fetch('https://pay.acme.dev', { method: 'POST', headers: { 'Idempotency-Key': key } }); } catch {} } throw new Error('gone'); }`;
-    expect(await rowsOf(`${pay} export const tell = () => fetch('https://mail.acme.dev', { method: 'POST' });`)).toEqual([
+    expect(await rowsOf(`${pay} export const tell = () => fetch('https://pay.acme.dev/tell', { method: 'POST' });`)).toEqual([
       expect.stringMatching(/\| writes$/),
     ]);
   });
@@ -86,8 +85,8 @@ describe('the entry points of a service', () => {
 
   async function worstCases(...bodies: readonly string[]): Promise<readonly string[]> {
     const routes = bodies.map((body, at) => `app.get('/${String(at)}', async (request, response, next) => { ${body} });`);
-    const { entries } = await reviewOf({ 'app.ts': [head, ...routes].join('\n') });
-    return [...entries].sort((a, b) => a.at.line - b.at.line).map(({ latency }) => latency.text);
+    const entries = waitingEntries(await reviewOf({ 'app.ts': [head, ...routes].join('\n') }));
+    return entries.toSorted((a, b) => a.location.start.line - b.location.start.line).map(({ latency }) => latency.text);
   }
 
   it('exclude from the worst case a call that starts after the response and is not awaited', async () => {
@@ -138,9 +137,9 @@ describe('the items of a service', () => {
     });
     expect(itemOf(review, '7.3')).toMatchObject({ verdict: 'pass', sites: { holds: 1 } });
     expect(itemOf(review, '2.6')?.verdict).toBe('fail');
-    const [write, wait] = [{ callee: 'fetch', fence: 'none' }, { callee: 'fetch' }];
-    expect(review.locks).toMatchObject([
-      { release: 'callback', section: { complete: true, effects: [write, write], waits: [wait, wait] } },
+    const write = { callee: 'fetch', fence: 'none' };
+    expect(analysisOf(review).sites[0].locks).toMatchObject([
+      { release: { kind: 'callback' }, section: { complete: true, effects: [write, write] } },
     ]);
     expect(itemOf(review, '3.1')).toMatchObject({
       verdict: 'partial',
@@ -156,7 +155,7 @@ describe('the items of a service', () => {
         export const all = (pool: Pool) => pool.query('SELECT 1'); export const rates = () => fetch('https://rates.acme.dev', { signal: AbortSignal.timeout(500) });`,
     });
     expect(itemOf(review, '1.1')).toMatchObject({ verdict: 'partial', sites: { holds: 1, unknown: 1 } });
-    expect(review.dependencies.map(({ name, library }) => `${name} ${library.id}`)).toContain('(client not seen) pg');
+    expect(review.serviceDependencies?.flatMap(({ libraries }) => libraries)).toContain('pg (node-postgres)');
   });
 
   it('name poolers for a session lock in a database, and not for a transaction lock', async () => {
@@ -165,7 +164,7 @@ describe('the items of a service', () => {
         export async function close(client: PoolClient) { await client.query('SELECT pg_advisory_lock(1)'); await client.query('DELETE FROM days'); await client.query('SELECT pg_advisory_unlock(1)'); }
         export async function open(client: PoolClient) { await client.query('BEGIN'); await client.query('SELECT pg_advisory_xact_lock(2)'); await client.query('DELETE FROM days'); await client.query('COMMIT'); }`,
     });
-    expect(review.locks.map(({ ttl }) => ttl.text)).toEqual([
+    expect(lockRows(review).map(({ cells }) => cells[1])).toEqual([
       'ends with its session; unsafe behind a pooler in transaction mode',
       'ends with its transaction',
     ]);
@@ -177,7 +176,7 @@ describe('the items of a service', () => {
         export const close = (db: Knex) => db.transaction(async (tx) => { await tx.raw('SELECT pg_advisory_xact_lock(1)'); await tx('days').insert({}); });`,
     });
     expect(['1.1', '2.5'].map((id) => itemOf(review, id)?.verdict)).not.toContain('n/a');
-    expect(review.locks).toHaveLength(1);
+    expect(lockRows(review)).toHaveLength(1);
     expect(itemOf(review, '8.1')?.lean?.because ?? []).toEqual([]);
   });
 });
@@ -186,8 +185,8 @@ it('merge identical risks and retry attempts within one file', async () => {
   const ask = (name: string): string =>
     `export const ${name} = () => retry(() => fetch('https://stock.acme.dev'), { retries: 2, randomize: true });`;
   const review = await reviewOf({ 'service.ts': ["import retry from 'p-retry';", ask('north'), ask('south')].join('\n') });
-  expect(review.risks.filter(({ rule }) => rule === 'require-timeout').map(({ also }) => also.length)).toEqual([1]);
+  expect(review.systemRisks.filter(({ id }) => id === 'no-timeout').map(({ also }) => also.length)).toEqual([1]);
   const retries = [2, 3].map((line) => ({ by: 'code', what: 'retry', attempts: 3, at: { path: 'service.ts', line } }));
-  expect(review.dependencies).toMatchObject([{ retries }]);
+  expect(review.serviceDependencies).toMatchObject([{ retries }]);
   expect(toMarkdown(review)).toContain('| your code retries (3 attempts, backoff, jitter) |');
 });

@@ -22,7 +22,6 @@ const service = (code: string) =>
   });
 const page = async (root: string, ...flags: string[]) => (await fallacies(root, 'review', ...flags)).stdout;
 const json = async (root: string) => JSON.parse(await page(root, '--json')) as Review;
-const entriesOf = ({ startHere }: Review) => startHere.map(({ name, facts }) => [name, facts.length]);
 
 it.each([
   ['No file was judged', () => scratch({ 'package.json': '{}', 'a.test.js': 'export {};' })],
@@ -47,24 +46,11 @@ describe('"Start here"', () => {
     handler('join', FETCH, FETCH, WRITES) +
     handler('seedDemo', FETCH, WRITES);
 
-  it('leads with the function where most kinds meet, gives a kind one entry of its own, and leaves out seed code', async () => {
+  it('leads with the worst problem, before the summary', async () => {
     const root = service(code);
     const review = await json(root);
-    expect(entriesOf(review)).toEqual([
-      ['join', 2],
-      ['invite', 1],
-    ]);
     expect(violations('review', review)).toEqual([]);
     expect(await page(root)).toMatch(/Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+## Summary/);
-  });
-
-  it('leaves out a settled place', async () => {
-    const root = service(code);
-    await fallacies(root, 'answer', (await json(root)).startHere[1].facts[0].id, '--dismiss', 'A sweep repairs it', '--by', 'Ada');
-    expect(entriesOf(await json(root))).toEqual([
-      ['join', 2],
-      ['renew', 1],
-    ]);
   });
 });
 

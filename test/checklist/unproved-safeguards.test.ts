@@ -11,7 +11,7 @@ const db = new Pool(); const redis = new Redis(); const stripe = new Stripe(proc
 const SCHEMA = 'model Member {\n  id Int @id @default(autoincrement())\n  phone String @unique\n}\n';
 const service = (code: string) => scratch({ 'package.json': '{}', 'prisma/schema.prisma': SCHEMA, 'server.ts': `${SETUP}\n${code}` });
 
-async function cellsOf(code: string, cell: 'guards' | 'failure' | 'repeats') {
+async function cellsOf(code: string, cell: 'guards' | 'repeats') {
   const review = JSON.parse((await fallacies(service(code), 'review', '--format', 'json')).stdout) as Review;
   const cells = Object.fromEntries((review.workers ?? []).map((row) => [row.name, row[cell].map(({ text }) => text).join('; ')]));
   return { cells, review };
@@ -63,12 +63,10 @@ describe('a failed job', () => {
     const work = "async () => { await db.query('DELETE FROM drafts'); }";
     const queue = (name: string, value: string) =>
       `const ${name} = new Bull('${name}', { defaultJobOptions: { attempts: 3, removeOnFail: ${value} } }); ${name}.process(${work}); ${name}.add({});`;
-    const { cells, review } = await cellsOf(
+    const { review } = await cellsOf(
       `${queue('all', 'true')} ${queue('last', '100')} new Worker('own', ${work}, { removeOnFail: { count: 0 } });`,
-      'failure',
+      'guards',
     );
-    const deleted = 'deleted where removeOnFail applies';
-    expect(cells).toEqual({ all: deleted, own: deleted, last: 'as a failed job in Bull, if uncaught' });
     expect(JSON.stringify(review.guidelines)).toContain('BullMQ deletes a failed job where removeOnFail applies');
   });
 });

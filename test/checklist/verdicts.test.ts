@@ -92,7 +92,7 @@ describe('an item that rules answer', () => {
       meta(),
       { ...NO_SYSTEM },
     );
-    expect([found.locks[1]?.ttl.text, item(found, '7.1').verdict]).toEqual(['none', 'partial']);
+    expect(item(found, '7.1').verdict).toBe('partial');
   });
 
   it('is not n/a for locks when only the release of one was found', () => {
@@ -165,7 +165,7 @@ describe('acceptance', () => {
       verdict: 'fail',
       evidence: [{ note: expect.stringContaining('until 2026-02-28, which is over') as string }],
     });
-    expect(found.risks).toHaveLength(1);
+    expect(found.systemRisks).toHaveLength(1);
   });
 
   it('passes 10.3 and 10.4 for a complete suppression, and fails 10.3 for a bare one', () => {
@@ -197,7 +197,7 @@ describe('acceptance', () => {
 describe('an item for a person', () => {
   it('asks a question and says what to look at', () => {
     const found = item(review({}), '2.5');
-    expect(found).toMatchObject({ verdict: 'review', undecided: 'needs-person', because: 'Only a person can answer.' });
+    expect(found).toMatchObject({ verdict: 'review', because: 'Only a person can answer.' });
     expect(found.open?.lookAt).toContain('dependency table');
   });
 
@@ -214,7 +214,7 @@ describe('an item for a person', () => {
       { sites: [sites('a.ts', { deadlines: [deadlineSite(call)], retries: [retry(at('a.ts', 2))] })] },
       { artefacts: { files: [{ kind: 'decision-record', path: 'docs/adr/1.md' }], packages: ['nock'] } },
     );
-    expect(item(found, '9.1')).toMatchObject({ verdict: 'review', undecided: 'not-checked', lean: { towards: 'neither' } });
+    expect(item(found, '9.1')).toMatchObject({ verdict: 'review', lean: { towards: 'neither' } });
     expect(item(found, '3.5')).toMatchObject({
       verdict: 'review',
       lean: { towards: 'no', because: ['1 of 1 retries repeat after any error.'] },
@@ -225,9 +225,9 @@ describe('an item for a person', () => {
 });
 
 describe('a guideline', () => {
-  it('takes the worst verdict of its items, and counts items by verdict', () => {
+  it('takes the worst verdict of its items', () => {
     const found = review({ judgements: [judgement('require-timeout', 'breaks', call)] }).guidelines[0];
-    expect(found).toMatchObject({ verdict: 'fail', counts: { fail: 1, partial: 0, review: 5, accepted: 0, pass: 0, 'n/a': 0 } });
+    expect(found).toMatchObject({ verdict: 'fail' });
   });
 
   it('is n/a when all of its items are', () => {
@@ -236,7 +236,7 @@ describe('a guideline', () => {
 });
 
 describe('what is reviewed', () => {
-  it('is server code; other judged code is counted apart', () => {
+  it('is server code; other judged code is left out', () => {
     const browser = at('web.ts', 1);
     const found = review({
       files: [file('a.ts'), file('web.ts', { context: 'browser' }), file('a.test.ts', { context: 'test', judged: false })],
@@ -245,6 +245,5 @@ describe('what is reviewed', () => {
     });
     expect(item(found, '1.1').verdict).toBe('pass');
     expect(found.findings).toEqual([]);
-    expect(found.looked.apart).toEqual([{ context: 'browser', critical: 0, high: 1, medium: 0, low: 0, unknown: 0 }]);
   });
 });

@@ -52,69 +52,56 @@ async function reviewOf(root: string, ...flags: string[]): Promise<Review> {
   return review;
 }
 
-const cells = ({ driver, attempts, delay, repeats, guards, failure }: Worker) =>
-  [driver, attempts, delay, repeats, guards, failure].map((facts) => facts.map(({ text }) => text).join('; '));
+const cells = ({ driver, attempts, repeats, guards }: Worker) =>
+  [driver, attempts, repeats, guards].map((facts) => facts.map(({ text }) => text).join('; '));
 
 describe('the table of workers', () => {
   it('has one row for each worker, by harm, and a place for each fact that was seen', async () => {
     const socket = `new WebSocket('wss://feed.acme.dev').on('message', (data) => note(data));`;
-    const { workers = [], background } = await reviewOf(service(NIGHTLY, CONSUMER, WORKFLOW, POLLER, WEBHOOK, BILLING, socket));
+    const { workers = [] } = await reviewOf(service(NIGHTLY, CONSUMER, WORKFLOW, POLLER, WEBHOOK, BILLING, socket));
     expect(workers.map(({ kind }) => kind)).toEqual(['job', 'webhook', 'poller', 'schedule', 'consumer', 'workflow']);
     expect(workers.map(cells)).toMatchInlineSnapshot(`
       [
         [
           "BullMQ",
           "at most 5",
-          "growing from 2 s",
           "a payment: stripe.charges.create",
           "not seen",
-          "as a failed job in BullMQ, if uncaught",
         ],
         [
           "Stripe requests",
           "Stripe decides",
-          "not seen",
           "a change of a balance or stock: db.query",
           "not seen",
-          "an error response goes back to Stripe",
         ],
         [
           "interval, every 2 s; polls table jobs",
           "not seen",
-          "not seen",
           "only if its guard fails, a creation: fetch",
           "claim: sets running",
-          "recovery after a crash: not seen",
         ],
         [
           "node-cron, 0 3 * * 1-5, on every replica",
           "not seen",
-          "not seen",
           "a creation: db.query",
-          "not seen",
           "not seen",
         ],
         [
           "Kafka",
           "no limit",
-          "not seen",
           "a creation: db.query",
           "not seen",
-          "never: it is retried without limit; the consumer stops on a thrown TypeError, SyntaxError, RangeError or ReferenceError",
         ],
         [
           "Inngest",
           "at most 5 (default of Inngest)",
-          "not seen",
           "a creation: db.query",
           "not seen",
-          "as a failed run in Inngest",
         ],
       ]
     `);
-    const facts = workers.flatMap((one) => [one.driver, one.attempts, one.delay, one.repeats, one.guards, one.failure].flat());
+    const facts = workers.flatMap((one) => [one.driver, one.attempts, one.repeats, one.guards].flat());
     expect(facts.filter(({ state, at }) => state === 'seen' && at === undefined)).toEqual([]);
-    expect(background).toHaveLength(1);
   });
 
   it('names the write that the hotspot names', async () => {
@@ -133,20 +120,13 @@ describe('the table of workers', () => {
     const { workers = [] } = await reviewOf(
       service(`new Worker('keyed', async (job) => { ${charge} });`, `new Worker('mixed', async (job) => { ${charge} await note('a'); });`),
     );
-    expect(workers.map((one) => [one.name, ...cells(one).slice(3, 5)])).toEqual([
+    expect(workers.map((one) => [one.name, ...cells(one).slice(2)])).toEqual([
       ['mixed', 'a creation: db.query', 'not seen'],
       ['keyed', 'not seen', 'an idempotency key'],
     ]);
   });
 
-  it('says where a failure is lost', async () => {
-    const { workers = [] } = await reviewOf(
-      service(`new Worker('notes', async (job) => { try { await note(job.data); } catch (error) { console.error(error); } });`),
-    );
-    expect(workers.map((one) => cells(one)[5])).toEqual([expect.stringMatching(/^lost: marked as done even if/)]);
-  });
-
-  it('gives each Temporal workflow the retries and writes of its activities, and names it in the meeting', async () => {
+  it('gives each Temporal workflow the retries and writes of its activities', async () => {
     const review = await reviewOf(
       scratch({
         'server.ts': `${SETUP}\nimport './workflows.js';`,
@@ -161,11 +141,10 @@ describe('the table of workers', () => {
           export function double(amount) { return amount * 2; }`,
       }),
     );
-    expect(review.workers?.map((one) => [one.kind, one.name, cells(one)[1], cells(one)[3]])).toEqual([
+    expect(review.workers?.map((one) => [one.kind, one.name, cells(one)[1], cells(one)[2]])).toEqual([
       ['workflow', 'order', 'no limit (default of Temporal)', 'a payment: stripe.charges.create'],
       ['workflow', 'audit', 'at most 2', 'not seen'],
     ]);
-    expect(review.meeting?.map(({ entryPoint }) => entryPoint)).toEqual(['the order workflow']);
   });
 
   it('keeps apart the subclasses of one worker class, and counts each as the consumer of its queue', async () => {
@@ -261,7 +240,7 @@ describe('the table of workers', () => {
     const timer = (name: string, work: string) =>
       `async function ${name}() { try { await ${work}; } finally { setTimeout(${name}, 5000); } }\n${name}();`;
     const { workers = [] } = await reviewOf(service(timer('beat', "note('alive')"), timer('warm', "fetch('https://rates.acme.dev')")));
-    expect(workers.map((one) => cells(one)[3])).toEqual(['a creation: db.query']);
+    expect(workers.map((one) => cells(one)[2])).toEqual(['a creation: db.query']);
   });
 
   it('gives a task of Graphile Worker the attempts of each call that adds it', async () => {
@@ -282,7 +261,7 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
   it('has every worker, however many, and the page folds those after the fifth', async () => {
     const root = service(...Array.from({ length: 12 }, (_, index) => `new Worker('q${index}', async (job) => note(job.data));`));
     const { workers = [] } = await reviewOf(root);
-    expect(workers.map((one) => cells(one)[5])).toEqual(Array(12).fill(expect.stringContaining('as a failed job in BullMQ')));
+    expect(workers).toHaveLength(12);
     const { stdout } = await fallacies(root, 'review');
     const question = /webhook runs twice[^☐]+/.exec(stdout)?.[0] ?? '';
     expect(question.split('<summary>7 more</summary>').map((part) => part.match(/- \[server\.ts:/g)?.length)).toEqual([5, 7]);
@@ -300,10 +279,9 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
     expect(workers).toMatchObject([
       {
         attempts: notSeen,
-        delay: notSeen,
+
         repeats: notSeen,
         guards: notSeen,
-        failure: [{ text: expect.stringContaining('as a failed job') as string }],
       },
     ]);
   });
@@ -322,13 +300,6 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
       (await reviewOf(root, ...flags)).workers?.map(({ name, services }) => `${name}: ${services.join()}`);
     expect(await listed()).toEqual(['mail: mail', 'pay: pay', 'sweep: mail,pay']);
     expect(await listed('--service', 'pay')).toEqual(['pay: pay', 'sweep: pay']);
-  });
-
-  it('keeps a poller in `background` too, and prints a stored review that has no workers', async () => {
-    const { workers, ...stored } = await reviewOf(service(POLLER));
-    expect(workers).toHaveLength(1);
-    expect(stored.background).toMatchObject([{ claim: { text: expect.stringContaining('sets running') as string } }]);
-    expect(toMarkdown(stored)).toContain('## Checklist');
   });
 });
 

@@ -42,7 +42,6 @@ describe('the command line', () => {
     [['check', '--fail-on', 'bad'], 'Allowed choices are critical, high, medium, low, never'],
     [['check', '--preset', 'x'], 'Allowed choices are recommended, strict, all'],
     [['check', '--show', 'x'], 'Allowed choices are unknown'],
-    [['check', '--workers', '0'], 'a whole number from 1 to 999'],
     [['check', '--context', ','], 'Name one or more of server'],
     [['check', 'not/there.ts'], 'there is no such path: not/there.ts'],
     [['review', 'not/there'], 'there is no such path: not/there'],

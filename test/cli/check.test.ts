@@ -19,7 +19,7 @@ describe('the request that check sends to the engine', () => {
     expect(asked).toEqual({ root, paths: [], contexts: ['server'], hotspots: true, onProgress: callback, onActivity: callback });
   });
 
-  it('has the paths, contexts, preset, rules and workers from the arguments', async () => {
+  it('has the paths, contexts, preset, and rules from the arguments, and accepts --workers', async () => {
     const root = scratch(repository);
     const { asked } = await runCli(
       [
@@ -46,7 +46,6 @@ describe('the request that check sends to the engine', () => {
       contexts: ['server', 'test'],
       preset: 'strict',
       rules: ['require-timeout'],
-      workers: 3,
     });
   });
 

@@ -41,7 +41,6 @@ describe('the dismissal of a risk', () => {
       sites: { total: 2, accepted: 2 },
       hotspots: [7, 8].map(() => ({ status: 'settled', dismissedBy: 'double-payment' })),
     });
-    expect(after.guidelines[2]?.evidence?.questions).toBe((before.guidelines[2]?.evidence?.questions ?? 0) - 2);
     expect(after.questions?.filter(({ hotspots }) => hotspots)).toEqual([]);
     expect((await fallacies(root, 'answer', '--list')).stdout).not.toContain('only once');
     expect((await fallacies(root, 'init', '--print')).stdout).not.toContain('only once');

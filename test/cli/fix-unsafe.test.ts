@@ -84,7 +84,7 @@ describe('the preconditions of an edit', () => {
     expect(finding?.unsafeSuggestion?.reason).toContain(word);
     if (PRINTED.includes(word)) expect(finding?.message).toContain(word);
     else expect(finding?.notes).toBeUndefined();
-    expect([finding?.suggestion, finding?.edits]).toEqual([undefined, []]);
+    expect(finding?.suggestion).toBeUndefined();
   });
 
   it.each([

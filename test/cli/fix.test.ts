@@ -49,7 +49,7 @@ describe('fallacies fix', () => {
     });
     const { findings } = await analyse({ root, contexts: ['server'], rules: ['require-timeout'] });
     expect(findings.map(({ message }) => message)).toEqual([expect.stringContaining(`AbortSignal.timeout(${ms})`)]);
-    expect(findings[0]?.edits).toHaveLength(1);
+    expect(findings[0]?.suggestion?.replacements).toHaveLength(1);
     await fix(root);
     expect(read(root).split('\n')[2]).toContain(`AbortSignal.timeout(${ms})`);
   });

@@ -48,32 +48,10 @@ it('has the findings of check, whatever browser code does with a shared module',
   const ofLibrary = buildReview(await analyse({ root }));
   for (const review of [parse(await fallacies(root, 'review', '--json')), ofLibrary]) {
     expect(review.findings).toEqual(findings);
-    expect(review.looked.apart).toEqual(APART);
-    expect(review.looked.files).toContainEqual(expect.objectContaining({ context: 'browser', files: 1, judged: 1 }));
+    expect(review.looked.files).toContainEqual(expect.objectContaining({ context: 'browser', files: 1, judged: 0 }));
   }
 });
 
-it.each(['md', 'html', 'summary', 'checklist'])('judges no browser file for the format %s', async (format) => {
+it.each(['md', 'json', 'html', 'summary', 'checklist'])('judges no browser file for the format %s', async (format) => {
   expect((await fallacies(scratch(MONOREPO), 'review', '--format', format)).asked?.contexts).toEqual(['server']);
-});
-
-it('counts only the browser files of the reviewed paths, and none apart that it reviews', async () => {
-  const root = scratch(MONOREPO);
-  expect(parse(await fallacies(root, 'review', 'api/main.ts', '--json')).looked.apart).toEqual([]);
-  expect(parse(await fallacies(root, 'review', '--context', 'server,browser', '--json')).looked.apart).toEqual([]);
-});
-
-it('says when a browser file could not be counted in full', async () => {
-  const root = scratch({ ...MONOREPO, 'web/src/app.jsx': `${MONOREPO['web/src/app.jsx']}const = ;\n` });
-  expect(parse(await fallacies(root, 'review', '--json')).looked.notes).toEqual([expect.stringMatching(/app\.jsx: syntax error.*too low/)]);
-});
-
-it('keeps the cache right when JSON and a page alternate', async () => {
-  const [root, cache] = [scratch(MONOREPO), scratch()];
-  const isCached = async (...argv: string[]) => (await cachedAndFresh(root, cache, 'review', ...argv)).isCached;
-  expect([await isCached(), await isCached('--json'), await isCached(), await isCached('--json')]).toEqual([false, false, true, true]);
-
-  write(root, 'web/src/app.jsx', MONOREPO['web/src/app.jsx'].replace("clicks')", "clicks', { signal: AbortSignal.timeout(5000) })"));
-  expect(parse(await cached(root, cache, 'review', '--json')).looked.apart).toEqual([{ ...APART[0], high: 0 }]);
-  expect([await isCached(), await isCached('--json')]).toEqual([true, true]);
 });

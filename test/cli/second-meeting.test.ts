@@ -88,7 +88,10 @@ it('hides the token of a route in every format, and keeps a long name', async ()
     expect((await fallacies(root, 'review', '--format', format)).stdout, format).not.toContain(TOKEN);
   expect((await fallacies(root, 'answer', '--list')).stdout).not.toContain(TOKEN);
   const review = await reviewOf(root);
-  expect(review.entries.map(({ name }) => name).sort()).toEqual(['POST /payment-method-configurations', 'POST /webhook/…']);
+  expect(review.services.flatMap(({ entryPoints }) => entryPoints.map(({ name }) => name)).sort()).toEqual([
+    'POST /payment-method-configurations',
+    'POST /webhook/…',
+  ]);
   expect(violations('review', review)).toEqual([]);
 });
 

@@ -80,43 +80,13 @@ describe('the review of the bundled repository', () => {
     ]);
   });
 
-  it('judges server code, counts browser code apart, and leaves tests out', () => {
+  it('judges server code, and leaves browser code and tests out', () => {
     expect(review.looked.files.map(({ context, files, judged }) => [context, files, judged])).toEqual([
       ['server', 25, 25],
-      ['browser', 1, 1],
+      ['browser', 1, 0],
       ['test', 1, 0],
       ['tooling', 0, 0],
       ['generated', 0, 0],
-    ]);
-    expect(review.looked.apart).toMatchObject([{ context: 'browser', high: 1 }]);
-  });
-
-  it('has each remote dependency in its table, with versions from the lock file', () => {
-    expect(
-      review.dependencies.map(({ name, library: { version = '' }, timeouts }) =>
-        `${name} ${version} ${timeouts.map(({ text }) => text).join(' | ')}`.replaceAll('  ', ' '),
-      ),
-    ).toEqual(
-      expect.arrayContaining([
-        'axios.create 1.7.9 2 s (idle)',
-        'axios.create 1.7.9 none',
-        'new Redis 5.4.1 none',
-        'new pg.Pool 8.13.1 5 s (each attempt)',
-      ]),
-    );
-  });
-
-  it('has the worst case of each entry point, as its calls are nested', () => {
-    expect(
-      review.entries.map(({ name, latency, requests: { seen, more } }) => `${name}: ${latency.text} (${seen}${more ? ' or more' : ''})`),
-    ).toEqual([
-      'POST /orders: at least 15 s, 2 × 5 s + 5 × ∞ + 5 s; unbounded: payments.post has no timeout (8)',
-      'POST /orders/:id/capture: at least 5 s; unbounded: payments.post has no timeout (2 or more)',
-      'GET /quotes: unbounded: fetch has no timeout (1)',
-      'GET /customers/:id/orders: 15 s = 3 × 5 s (3)',
-      'GET /health/live: 5 s (1)',
-      'GET /health/ready: 5 s (1)',
-      'GET /orders/:id/parcels: 3 s (1)',
     ]);
   });
 

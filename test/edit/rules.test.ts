@@ -69,14 +69,6 @@ describe('require-timeout', () => {
     'export const make = (more) => axios.create({ «timeout: 30000, »baseURL: url, ...(more ?? {}) })',
     'export const connect = (more) => new Redis(url, { lazyConnect: true, ...(more ?? {}) })',
   ]);
-
-  it.each([
-    ['await axios({ url })', 1],
-    ['await axios({ url, timeout: 0 })', 0],
-    ['return new Pool({ max: 5 })', 0],
-  ])('fills edits only where one insertion is the whole fix: %s', (body, count) => {
-    expect(findingIn('require-timeout', inFunction(body))?.edits).toHaveLength(count);
-  });
 });
 
 describe('no-ineffective-timeout', () => {

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import type { CallEvent } from '../../src/extract/index.ts';
 import { extract } from '../../src/extract/index.ts';
-import type { OptionEdit } from '../../src/link/index.ts';
+import type { ChangeTarget, TimeoutForm } from '../../src/link/program-facts.ts';
 import { suggestionFor } from '../../src/edit/index.ts';
 import { applySuggestion } from '../support/suggestions.ts';
 
 const settings = { suggestedTimeout: 5000 };
 
 /** The text after `path` was set in an argument of its first call; by the anchors of the facts, as link gives them. */
-function set(text: string, path: string, value: OptionEdit['value'] = 'ms', index?: number): string | undefined {
+function set(text: string, path: string, value: TimeoutForm = 'ms', index?: number): string | undefined {
   const facts = extract({ text, language: 'ts' });
   const call = facts.calls[0] as CallEvent;
   const at = index ?? Math.max(0, call.arguments.length - 1);
   const argument = call.arguments[at];
   const object = argument && facts.values[argument.value];
-  const target: OptionEdit['target'] =
+  const target: ChangeTarget =
     object?.kind === 'object'
       ? { kind: 'object', ...object.anchors, empty: object.members.length === 0 }
       : { kind: 'argument', offset: call.anchors.afterLast, index: at, count: call.arguments.length };
-  const written = suggestionFor({ edits: [{ kind: 'set-option', path, value, target }] }, text, settings);
+  const written = suggestionFor({ changes: [{ target, options: [{ path, value: { kind: 'timeout', form: value } }] }] }, text, settings);
   return written && applySuggestion(text, written);
 }
 
@@ -82,14 +82,18 @@ describe('no suggestion is made', () => {
   });
 
   it('for an empty list of edits', () => {
-    expect(suggestionFor({ edits: [] }, '', settings)).toBeUndefined();
+    expect(suggestionFor({ changes: [] }, '', settings)).toBeUndefined();
   });
 });
 
 it('the title of a suggestion shows the option and the configured timeout', () => {
   const target = { kind: 'argument', offset: 2, index: 0, count: 0 } as const;
-  const written = suggestionFor({ edits: [{ kind: 'set-option', path: 'timeout.request', value: 'ms', target }] }, 'f()', {
-    suggestedTimeout: 250,
-  });
+  const written = suggestionFor(
+    { changes: [{ target, options: [{ path: 'timeout.request', value: { kind: 'timeout', form: 'ms' } }] }] },
+    'f()',
+    {
+      suggestedTimeout: 250,
+    },
+  );
   expect(written?.title).toBe('Write timeout: { request: 250 }.');
 });

@@ -378,6 +378,7 @@ it('offers no client-wide timeout edit for ioredis with maxRetriesPerRequest: nu
     const text = `import Redis from 'ioredis';\nconst redis = new Redis({ host: 'cache', ${options} });\nexport const price = (id) => redis.get(id);\nexport const connection = () => redis;\n`;
     return (await run({ 'a.ts': text })).findings.filter(({ rule }) => rule === 'require-timeout');
   };
-  expect(await made('')).toMatchObject([{ messageId: 'client', edits: [{}] }]);
-  expect(await made('maxRetriesPerRequest: null')).toMatchObject([{ messageId: 'perhapsShared', edits: [] }]);
+  expect(await made('')).toMatchObject([{ messageId: 'client', suggestion: { replacements: [{}] } }]);
+  const [shared] = await made('maxRetriesPerRequest: null');
+  expect([shared.messageId, shared.suggestion]).toEqual(['perhapsShared', undefined]);
 });

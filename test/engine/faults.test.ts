@@ -72,7 +72,6 @@ it.each<[string, () => unknown]>([
   ['a rule', () => breakSearch('locks')],
   ['hotspots', () => breakSearch('hotspots')],
   ['traced calls', () => breakSearch('topology')],
-  ['latencies', () => breakSearch('entryLatencies')],
   ['the system model', () => vi.spyOn(World.prototype, 'topology').mockImplementation(fail)],
   ['a check', () => vi.spyOn(checks, 'quorums').mockImplementation(fail)],
 ])('makes a fault in %s a blind spot of the review', async (_, inject) => {

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { sitesOf } from '../../src/recognisers/index.ts';
 import { programOf } from '../support/program.ts';
+import { entryLatencies } from '../support/entry-latencies.ts';
 
 const sites = (text: string) => sitesOf(programOf({ 'service.ts': text }), 'service.ts');
 const route = (head: string, body: string) =>
-  sites(`import express from 'express'; ${head}; express().get('/', async () => { ${body} });`).entryLatencies[0];
+  entryLatencies({ 'index.ts': `import express from 'express'; ${head}; express().get('/', async () => { ${body} });` }, 'index.ts')[0];
 
 describe('a client behind a wrapper', () => {
   const head = `import { SSMClient, GetParameterCommand } from '@aws-sdk/client-ssm';

@@ -39,15 +39,6 @@ beforeEach(async () => {
   review = built ??= await draftedDemo();
 });
 
-it('records which drafts dispute a pass or n/a, and keeps the verdict', () => {
-  const disputed = review.guidelines.flatMap(({ items }) => items).filter(({ disputedBy }) => disputedBy !== undefined);
-  expect(disputed).toMatchObject([
-    { id: '2.3', verdict: 'n/a', disputedBy: ['loop'] },
-    { id: '7.4', verdict: 'pass', disputedBy: ['kept-lock'] },
-  ]);
-  expect(violations('review', review)).toEqual([]);
-});
-
 describe('the table of items', () => {
   const row = (id: string) =>
     toChecklist(review)

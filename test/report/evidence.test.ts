@@ -21,23 +21,6 @@ async function run(root: string, ...args: string[]) {
   return stdout;
 }
 
-describe('the evidence of a guideline', () => {
-  it('counts four routes and their calls once each, with questions apart', async () => {
-    const review = JSON.parse(await run(shop(), 'review', '--format', 'json')) as Review;
-    expect(review.guidelines[0]?.evidence).toEqual({ total: 7, holds: 6, breaks: 1, accepted: 0, unknown: 0, questions: 2 });
-  });
-
-  it('is compared, also from a report that has no counts', async () => {
-    const root = shop();
-    const review = JSON.parse(await run(root, 'review', '--format', 'json')) as Review;
-    const guidelines = review.guidelines.map((guideline) => ({ ...guideline, evidence: undefined }));
-    writeFileSync(path.join(root, 'old.json'), JSON.stringify({ ...review, guidelines }));
-    writeFileSync(path.join(root, 'src/rates.ts'), source([TIMED, TIMED, TIMED, TIMED]));
-    const { changes } = JSON.parse(await run(root, 'review', '--since', 'old.json', '--json')) as Review;
-    expect(changes?.evidence?.[0]).toMatchObject({ guideline: 1, from: { breaks: 1 } });
-  });
-});
-
 describe('the format of a review', () => {
   it.each([
     ['page.html', [], '<!doctype html>'],

@@ -25,15 +25,6 @@ const post = at(hostile.path, 2);
 const found = finding('require-timeout', place, {
   message: hostile.words,
   related: [{ location: other, message: hostile.words }],
-  edits: [
-    {
-      kind: 'set-option',
-      path: 'timeout',
-      value: 'ms',
-      target: { kind: 'object', open: 1, afterLast: 2, empty: false, trailingComma: true, multiline: false },
-    },
-    { kind: 'set-option', path: 'signal', value: 'abort-signal', target: { kind: 'argument', offset: 3, index: 1, count: 1 } },
-  ],
 });
 
 export const fullAnalysis: Analysis = analysis({
@@ -87,21 +78,6 @@ export const fullAnalysis: Analysis = analysis({
           jitter: { kind: 'no' },
           runs: [{ location: post, callee: 'fetch', library: { id: 'fetch', title: 'fetch' }, effect: 'write', key: 'none' }],
         }),
-      ],
-      entryLatencies: [
-        {
-          location: at(hostile.path, 13),
-          entry: { what: hostile.words, by: 'request' },
-          ms: 2000,
-          end: 'unbounded',
-          because: hostile.words,
-          formula: '2 s + ∞',
-          requests: 2,
-          more: true,
-          calls: [{ location: post, callee: hostile.words, library }],
-          bound: { ms: 5000, what: hostile.words, location: post },
-          related: [],
-        },
       ],
       locks: [
         lock(at(hostile.path, 11), {

@@ -35,7 +35,6 @@ export function finding(rule: string, location: Location, more: Partial<Finding>
     related: [],
     guideline: 1,
     item: '1.1',
-    edits: [],
     fingerprint: `${rule}@${location.path}:${location.start.line}`,
     context: 'server',
     url: `https://example.org/rules/${rule}`,

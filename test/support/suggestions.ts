@@ -13,7 +13,7 @@ export function applySuggestion(text: string, { replacements }: Suggestion): str
 }
 
 /** The text after a fix with default settings; undefined when there is no fix. */
-export function fixedText(text: string, fixable: Pick<Judgement, 'changes' | 'edits'> | undefined): string | undefined {
+export function fixedText(text: string, fixable: Pick<Judgement, 'changes'> | undefined): string | undefined {
   const suggestion = fixable && suggestionFor(fixable, text, { suggestedTimeout: 5000 });
   return suggestion && applySuggestion(text, suggestion);
 }

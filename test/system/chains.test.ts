@@ -4,8 +4,12 @@ import type { Review } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { failures, get, itemOf, retrying, reviewOf, route, server, type Files } from './support.ts';
+import { modelOf } from '../support/system-model.ts';
 
-const chainsOf = ({ chains = [] }: Review) => chains.map(({ services, inferred }) => services.join(' ') + (inferred ? '?' : '')).sort();
+const chainsOf = (review: Review) =>
+  modelOf(review)
+    .chains.map(({ services, inferred }) => services.join(' ') + (inferred ? '?' : ''))
+    .sort();
 const tableOf = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'chain');
 const asks = (url: string, path = '/next', method = 'get') => route(path, get(url), method);
 const typed = (name: string, code: string): Files => ({ ...server(name, "import './code.ts';"), [`${name}/code.ts`]: code });
@@ -163,7 +167,7 @@ it('ends where twelve services all call each other', async () => {
   const names = Array.from({ length: 12 }, (_, index) => `s${String(index)}`);
   const code = route('/next', `Promise.all([${names.map((name) => get(`http://${name}/next`)).join()}])`);
   const review = await reviewOf(Object.fromEntries(names.flatMap((name) => Object.entries(server(name, code)))));
-  expect(review.chains?.filter(({ cycle }) => cycle)).toHaveLength(66);
+  expect(modelOf(review).chains.filter(({ cycle }) => cycle)).toHaveLength(66);
 });
 
 it.each([
@@ -225,7 +229,7 @@ it('lists no part of a loop as a chain that ends', async () => {
     ...server('stock', asks('http://till/next')),
     ...server('till', asks('http://web/next')),
   };
-  expect((await reviewOf(ring)).chains?.map(({ cycle }) => cycle)).toEqual([true]);
+  expect(modelOf(await reviewOf(ring)).chains.map(({ cycle }) => cycle)).toEqual([true]);
 });
 
 it('keeps a route with a backtick in one code span', async () => {

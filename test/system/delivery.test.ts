@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { toMarkdown } from '../../src/report/index.ts';
 import { reviewOf, server } from './support.ts';
+import { entryPointsOf } from '../support/system-model.ts';
 
 const CODE = `
   import { Worker } from 'bullmq';
@@ -18,7 +19,7 @@ const CODE = `
 
 it('gives each entry point of the review its delivery semantics', async () => {
   const review = await reviewOf(server('api', CODE));
-  expect(review.services?.[0]?.entryPoints.flatMap(({ delivery }) => delivery ?? [])).toMatchObject([
+  expect(entryPointsOf(review).flatMap(({ delivery }) => delivery ?? [])).toMatchObject([
     { sources: ['Stripe'], redelivery: 'automatic', acknowledgedBy: 'response' },
     { sources: ['node-cron'], runsOnEveryReplica: true },
     { sources: ['BullMQ'], acknowledgedBy: 'return' },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { failures, get, ingress, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
+import { waitingEntries } from '../support/system-model.ts';
 
 const CALL = "fetch('https://stock.acme.dev')";
 const HANDLER = `async (event) => { await ${CALL}; }`;
@@ -42,20 +43,11 @@ describe('entry points of the same name', () => {
   ])('become %j', async (names, files) => {
     const review = await reviewOf(files);
     expect(listed(review)).toEqual(names);
-    expect(namesOf(review.entries)).toEqual(names);
+    expect(namesOf(waitingEntries(review))).toEqual(names);
   });
 
-  it('differ in a risk', async () => {
-    const { systemRisks = [] } = await reviewOf(lambdas);
-    expect(namesOf(systemRisks.find(({ id }) => id === 'no-timeout')?.entryPoints)).toEqual([
-      'the create consumer (orders/create)',
-      'the create consumer (users/create)',
-    ]);
-  });
-
-  it('carry their service only in the table of all services', async () => {
+  it('do not carry the name of their service', async () => {
     const review = await reviewOf({ ...server('a', route('/x', CALL)), ...server('b', route('/x', CALL)) });
-    expect(namesOf(review.entries)).toEqual(['GET /x (a)', 'GET /x (b)']);
     expect(listed(review)).toContain('GET /x');
   });
 
@@ -111,22 +103,22 @@ describe('listener subclasses', () => {
   ])('each have an entry point with %s', async (_, files, names) => {
     const review = await reviewOf(files);
     expect(listed(review)).toEqual(names);
-    expect(review.entries).toMatchObject([
-      { name: names[0], at: { path: 'api/paid.js' }, latency: { ms: 2000 } },
-      { name: names[1], at: { path: 'api/sent.js' }, latency: { ms: 1000 } },
+    expect(waitingEntries(review)).toMatchObject([
+      { name: names[0], latency: { location: { path: 'api/paid.js' }, ms: 2000 } },
+      { name: names[1], latency: { location: { path: 'api/sent.js' }, ms: 1000 } },
     ]);
   });
 
   it('reach the calls of their base class, and share its delivery', async () => {
     const review = await reviewOf(listeners(AMQP.replace('channel.ack', `await ${CALL}; channel.ack`), FIELD, 'register(Paid, Sent);'));
-    expect(review.entries.map(({ latency }) => latency.state)).toEqual(['unbounded', 'unbounded']);
+    expect(waitingEntries(review).map(({ latency }) => latency.end)).toEqual(['unbounded', 'unbounded']);
     expect(itemOf(review, '3.8').evidence.filter(({ note }) => note.startsWith('How messages'))).toEqual([]);
   });
 
   it('have no known latency where the base class adds to it', async () => {
     const base = AMQP.replace('channel.ack', `await ${get('https://b.acme.dev')}; channel.ack`);
-    const { entries } = await reviewOf(listeners(base, FIELD, 'register(Paid, Sent);'));
-    expect(entries.map(({ latency }) => latency.state)).toEqual(['unknown', 'unknown']);
+    const entries = waitingEntries(await reviewOf(listeners(base, FIELD, 'register(Paid, Sent);')));
+    expect(entries.map(({ latency }) => latency.end)).toEqual(['unknown', 'unknown']);
   });
 
   it('do not include a class with neither topic nor handler', async () => {

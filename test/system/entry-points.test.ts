@@ -3,13 +3,14 @@ import { analyse, type Finding } from '../../src/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { get, itemOf, reviewOf, server, service, type Files } from './support.ts';
+import { waitingEntries } from '../support/system-model.ts';
 
 const CALL = get('https://stock.acme.dev/levels', 5000);
 const HANDLER = `async () => { await ${CALL}; }`;
 
 /** The name and worst-case latency of each entry point. */
 async function entriesOf(files: Files): Promise<readonly string[]> {
-  return (await reviewOf(files)).entries.map(({ name, latency }) => `${name} ${String(latency.ms)}`);
+  return waitingEntries(await reviewOf(files)).map(({ name, latency }) => `${name} ${String(latency.ms)}`);
 }
 
 async function reportedFiles(rule: string, files: Files): Promise<readonly string[]> {
@@ -179,7 +180,7 @@ describe('webpack entries', () => {
       'api/Dockerfile': 'FROM node:22\nCMD ["node", "/app/dist/bundle.js"]',
       'api/webpack.config.js': "module.exports = { entry: { bundle: './main.js' } };",
     });
-    expect(services).toContainEqual(expect.objectContaining({ name: 'api', tracing: 'entry' }));
+    expect(services).toContainEqual(expect.objectContaining({ name: 'api' }));
   });
 });
 

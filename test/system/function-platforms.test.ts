@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { failures, itemOf, reviewOf, type Files } from './support.ts';
+import { entryPointsOf } from '../support/system-model.ts';
 
 const call = "await fetch('https://rates.acme.io/today')";
 const handler = `async () => { ${call}; }`;
@@ -272,7 +273,7 @@ describe('the host of a route', () => {
     ['Netlify', ['@vercel/functions'], { 'netlify.toml': '' }],
     ['Netlify', ['@vercel/analytics', '@netlify/plugin-nextjs'], {}],
   ])('is %s with %j and %j', async (host, packages, files) => {
-    const { services = [] } = await reviewOf({ ...manifest('next', ...packages), ...nextRoute, ...files });
-    expect(services.flatMap(({ entryPoints }) => entryPoints.map(({ delivery }) => delivery?.sources[0]))).toEqual([host]);
+    const review = await reviewOf({ ...manifest('next', ...packages), ...nextRoute, ...files });
+    expect(entryPointsOf(review).map(({ delivery }) => delivery?.sources[0])).toEqual([host]);
   });
 });

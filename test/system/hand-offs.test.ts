@@ -87,7 +87,9 @@ stepFunctions: { stateMachines: { flow: { definition: { States: { Packing: ${sta
   });
 
   it('is asked about if several have no trigger', async () => {
-    expect((await reviewOf(sam(lambda('Pack'), lambda('Ship')))).unseenWork).toMatchObject([{ reason: 'no-trigger' }]);
+    expect((await reviewOf(sam(lambda('Pack'), lambda('Ship')))).unseenWork).toMatchObject([
+      { what: expect.stringContaining('nothing was seen to start') as string },
+    ]);
   });
 });
 

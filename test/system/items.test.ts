@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ItemVerdict } from '../../src/index.ts';
+import type { ItemVerdict } from '../../checklist/index.ts';
 import { get, ingress, istio, itemOf, resource, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';
 
 const stock = { ...server('stock'), ...workload('stock') };

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { edges, failures, get, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
+import { modelOf } from '../support/system-model.ts';
 
 function typed(name: string, code: string): Files {
   return { ...server(name, "import './code.ts';"), [`${name}/code.ts`]: code };
@@ -146,7 +147,7 @@ describe('joins by address', () => {
     const to = (name: string): string => `app.register(require('@fastify/http-proxy'), { upstream: process.env.${name}_URL });`;
     const review = await reviewOf({ ...server('web', to('USERS')), ...server('users', to('WEB')) });
     expect(edges(review)).toEqual(['users -> web?', 'web -> users?']);
-    expect(review.chains?.filter(({ inferred }) => !inferred)).toEqual([]);
+    expect(modelOf(review).chains.filter(({ inferred }) => !inferred)).toEqual([]);
     for (const id of ['1.6', '2.1', '2.4']) expect(['fail', 'pass', 'n/a']).not.toContain(itemOf(review, id).verdict);
   });
 

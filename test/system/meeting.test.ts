@@ -69,57 +69,6 @@ describe("a consumer's hotspot", () => {
 describe('Ask in the meeting', () => {
   const WORK = [consumerOf('orders', CREATION), consumerOf('news', BULK), consumerOf('hello', MAIL), consumerOf('top-ups', CREDIT)];
 
-  it('has three questions: a claim, then repeated work by harm', async () => {
-    const { meeting = [] } = await reviewOf(project(...WORK, CLAIM));
-    expect(meeting.map(({ what }) => what)).toEqual([
-      expect.stringMatching(/jobs poller.* in shop may process a row twice/),
-      'The top-ups consumer in shop may change a balance or stock twice.',
-      'The news consumer in shop may send to a whole list twice.',
-    ]);
-  });
-
-  it('leaves out a single mail, a fan-out and a pause', async () => {
-    const others = `export const load = (ids) => Promise.all(ids.map((id) => axios.get('https://a.dev/' + id, { timeout: 1 })));
-      export async function later(ms) { try { await load([]); } catch { await new Promise((done) => setTimeout(done, ms)); } }`;
-    const root = project(consumerOf('hello', MAIL), others);
-    const { hotspots = [] } = await checkJson(root, '--preset', 'all', '--show', 'hotspots');
-    expect(hotspots.map(({ source }) => source)).toEqual(expect.arrayContaining(['consumer-write', 'unknown-fanout', 'failure-pause']));
-    const { meeting, unseenWork } = await reviewOf(root);
-    expect(meeting).toBeUndefined();
-    // The prelude's queue is asked about, since it has no worker.
-    expect(unseenWork?.map(({ what }) => what)).toEqual([expect.stringContaining('uses BullMQ')]);
-  });
-
-  it('has the question and its place, which the page asks about and the table gives an id', async () => {
-    const root = project(consumerOf('top-ups', CREDIT));
-    const [asked] = (await reviewOf(root)).meeting ?? [];
-    expect(asked).toMatchObject({
-      question: expect.stringContaining('Is it safe to run twice?') as string,
-      at: { path: 'main.ts', line: 5 },
-    });
-    const printed = async (format: string) => (await fallacies(root, 'review', '--format', format)).stdout;
-    for (const format of ['summary', 'md', 'html']) expect(await printed(format)).toMatch(/webhook runs twice\?[^☐]+main\.ts:5/);
-    expect(await printed('checklist')).toContain(`(\`${asked?.id}\`)`);
-  });
-
-  it('drops a question once it is answered by its id', async () => {
-    const root = project(consumerOf('top-ups', CREDIT));
-    const [asked] = (await reviewOf(root)).meeting ?? [];
-    const { code, stderr } = await fallacies(
-      root,
-      'answer',
-      asked?.id ?? '',
-      '--answer',
-      'yes',
-      '--why',
-      'ready() claims the message.',
-      '--by',
-      'payments',
-    );
-    expect([code, stderr]).toEqual([0, '']);
-    expect((await reviewOf(root)).meeting).toBeUndefined();
-  });
-
   it('gives check the same order', async () => {
     const { stdout } = await fallacies(project(...WORK), 'check', '--rule', 'require-idempotency-key');
     expect([...stdout.matchAll(/main\.ts:(\d+):\d+ {2}hotspot/g)].map(([, line]) => Number(line))).toEqual([8, 6, 5]);

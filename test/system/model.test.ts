@@ -5,6 +5,7 @@ import { analyse, buildReview, type Review } from '../../src/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { failures, get, istio, itemOf, lambda, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';
+import { modelOf, waitingEntries } from '../support/system-model.ts';
 
 const edges = ({ serviceDependencies = [] }: Review): readonly string[] =>
   serviceDependencies.map(({ service: from, peer }) => `${from} → ${peer}`);
@@ -73,8 +74,8 @@ describe('the system model', () => {
       'web → orders',
       'web → rates.acme.dev',
     ]);
-    expect(review.topics).toEqual([{ name: 'order-paid', broker: 'Kafka', publishers: ['orders'], consumers: ['mail'] }]);
-    expect(review.chains).toEqual([{ services: ['web', 'orders'], cycle: false }]);
+    expect(modelOf(review).topics).toEqual([{ name: 'order-paid', broker: 'Kafka', publishers: ['orders'], consumers: ['mail'] }]);
+    expect(modelOf(review).chains).toMatchObject([{ services: ['web', 'orders'], cycle: false }]);
   });
 
   it('follows a failure through wrappers and across services, route by route', async () => {
@@ -160,10 +161,7 @@ describe('the system model', () => {
       app.post('/users', async (req, res) => { await User.findOne({}); const user = User.build(req.body); await user.save(); res.end(); });`,
       ),
     );
-    expect([...review.dependencies, ...(review.serviceDependencies ?? [])].map(({ calls, idempotency }) => [calls, idempotency])).toEqual([
-      [2, 'unknown'],
-      [2, 'unknown'],
-    ]);
+    expect(review.serviceDependencies?.map(({ calls, idempotency }) => [calls, idempotency])).toEqual([[2, 'unknown']]);
   });
 
   it('prints no credentials', async () => {
@@ -224,7 +222,7 @@ describe('a review', () => {
 describe('review --service', () => {
   it('covers one service', async () => {
     const review = await reviewOf(shop, '--service', 'web');
-    expect(review).toMatchObject({ service: 'web', services: [{ name: 'web' }], topics: [] });
+    expect(review).toMatchObject({ service: 'web', services: [{ name: 'web' }] });
     expect(edges(review)).toEqual(['web → orders', 'web → rates.acme.dev']);
     expect(new Set(review.findings.map(({ location }) => location.path))).toEqual(new Set(['web/main.js']));
     expect(itemOf(review, '3.9').verdict).toBe('n/a');
@@ -326,6 +324,6 @@ resource "aws_lambda_event_source_mapping" "jobs" {
     const review = await reviewOf({ ...lambda, ...files });
     expect(failures(review, '1.2')).toEqual([expect.stringMatching(/^run in \w+ can take 5 s, but the Lambda timeout is 3 s/)]);
     expect(failures(review, '3.8')).toEqual(['SQS redelivers a failing jobs message every 60 s, with no dead-letter queue.']);
-    expect(review.entries).toMatchObject([{ name: 'run', bound: { ms: 3000 } }]);
+    expect(waitingEntries(review)).toMatchObject([{ limits: [{ ms: 3000 }] }]);
   });
 });

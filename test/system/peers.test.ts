@@ -3,6 +3,7 @@ import type { Review } from '../../src/index.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { get, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
+import { modelOf } from '../support/system-model.ts';
 
 const peersIn = ({ serviceDependencies = [] }: Review): readonly string[] => serviceDependencies.map(({ peer }) => peer);
 const app = (code: string, dependencies: Files = {}): Files => ({
@@ -164,7 +165,7 @@ describe('peer names', () => {
       ...workload('redis', { container: { image: 'redis' } }),
     });
     expect(review.serviceDependencies?.[0]).toMatchObject({ peerKind: 'broker', peerType: 'queue', peerProduct: 'BullMQ' });
-    expect(review.topics).toMatchObject([{ name: 'mail', broker: 'BullMQ on Redis', publishers: ['api'], consumers: ['mailer'] }]);
+    expect(modelOf(review).topics).toMatchObject([{ name: 'mail', broker: 'BullMQ on Redis', publishers: ['api'], consumers: ['mailer'] }]);
   });
 });
 

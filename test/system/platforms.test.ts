@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { failures, get, itemOf, reviewOf, server, type Files } from './support.ts';
+import { modelOf } from '../support/system-model.ts';
 
 function worker(name: string, config: string, code: string): Files {
   return {
@@ -82,7 +83,9 @@ describe('Cloudflare Workers', () => {
       ...worker('api', producer, onFetch('await env.JOBS.send(1)')),
       ...worker('mailer', `[[queues.consumers]]\nqueue = "jobs"\n${settings}`, onQueue),
     });
-    expect(review.topics).toMatchObject([{ name: 'jobs', broker: 'Cloudflare Queues', publishers: ['api'], consumers: ['mailer'] }]);
+    expect(modelOf(review).topics).toMatchObject([
+      { name: 'jobs', broker: 'Cloudflare Queues', publishers: ['api'], consumers: ['mailer'] },
+    ]);
     expect(failures(review, '3.8')).toEqual(expected);
     expect(entryNames(review)).toHaveLength(2);
   });

@@ -31,7 +31,7 @@ describe('review --manifests', () => {
   ])('judges %s alone', async (name, replicas) => {
     const review = await reviewOf({ ...SHOP, [name]: fixture(`output/${name}`) }, '--manifests', name);
     expect(review.services).toMatchObject([{ replicas, variant: { judged: name, others: ['chart', 'k8s'] } }]);
-    expect(review.serviceDependencies).toMatchObject([{ transport: 'encrypted' }]);
+    expect(itemOf(review, '1.6').evidence).toMatchObject([{ verdict: 'holds' }]);
     expect(review.blindSpots).toEqual([]);
     expect(itemOf(review, '9.5').verdict).toBe('pass');
     expect(JSON.stringify(review)).not.toMatch(/hunter2|aHVudGVyMg|\/srv\//);

@@ -24,7 +24,6 @@ describe('the ranking of risks', () => {
       what: 'api calls rates.acme.dev with no timeout. That code can be reached from POST /r0 and 2 other entry points.',
       service: 'api',
       peer: 'rates.acme.dev',
-      entryPointCount: 3,
       count: 2,
       score: { consequence: 4, certainty: 1, reach: 1.7, total: 6.8 },
     });
@@ -42,7 +41,7 @@ describe('the ranking of risks', () => {
         @AfterSave static announce(row, options) { options.transaction.afterCommit(() => { void queue.add('saved', row); }); }
       }`;
     const files = { ...server('api', `import { Audit } from './audit';\n${routes(2, 'Audit.create({})')}`), 'api/audit.ts': model };
-    expect(await riskOf(files, 'floating-publish')).toMatchObject({ entryPointCount: 2 });
+    expect(await riskOf(files, 'floating-publish')).toMatchObject({ score: { reach: 1.48 } });
   });
 
   it('leaves an unprotected connection off the first page', async () => {
@@ -52,7 +51,7 @@ describe('the ranking of risks', () => {
 
   it('counts places that no entry point was traced to', async () => {
     const code = ['a', 'b', 'c'].map((name) => `await fetch('https://rates.acme.dev/${name}');`).join('\n');
-    expect(await riskOf(server('api', code), 'no-timeout')).toMatchObject({ entryPointCount: 0, score: { reach: 1.48 } });
+    expect(await riskOf(server('api', code), 'no-timeout')).toMatchObject({ score: { reach: 1.48 } });
   });
 
   it('does not pad the first page', async () => {

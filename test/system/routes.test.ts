@@ -190,8 +190,11 @@ it('shows nothing as new when only the name of a route has changed', async () =>
     app.listen(2).setTimeout(1000); app.use(${mount}a);`;
   const earlier = await reviewOf(project('express axios stripe', { 'main.ts': code('') }));
   const root = project('express axios stripe', { 'main.ts': code(`['/v1', '/v2'], `), 'earlier.json': JSON.stringify(earlier) });
-  const { changes, entries } = await reviewOf(root, '--since', 'earlier.json');
-  expect([earlier.entries[0]?.name, entries[0]?.name]).toEqual(['POST /pay', 'POST /v1/pay']);
+  const { changes, services } = await reviewOf(root, '--since', 'earlier.json');
+  expect([earlier.services, services].map(([service]) => service.entryPoints.find(({ name }) => name.endsWith('/pay'))?.name)).toEqual([
+    'POST /pay',
+    'POST /v1/pay',
+  ]);
   expect(changes).toMatchObject({ new: [], fixed: [] });
   expect(changes.unchanged).toBeGreaterThan(0);
 });

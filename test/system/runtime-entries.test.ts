@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { get, reviewOf, type Files, service } from './support.ts';
+import { waitingEntries } from '../support/system-model.ts';
 
 const CALL = get('https://stock.acme.dev', 5000);
 const BODY = `{ return await ${CALL}; }`;
@@ -32,9 +33,9 @@ describe('entry points of runtimes and frameworks', () => {
     ['fetch', 'request', worker(`self.addEventListener('fetch', (event) => event.respondWith(${CALL}));`)],
     ['scheduled', 'cron', worker(`addEventListener('scheduled', async () => ${BODY});`)],
   ])('lists %s as a %s (%#)', async (name, by, files) => {
-    const { entries, services = [] } = await reviewOf(files);
-    expect(services.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name, by }]);
-    expect(entries).toMatchObject([{ name, latency: { ms: 5000 } }]);
+    const review = await reviewOf(files);
+    expect(review.services?.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name, by }]);
+    expect(waitingEntries(review)).toMatchObject([{ name, latency: { ms: 5000 } }]);
   });
 
   it.each<[string, Files]>([
@@ -48,7 +49,7 @@ describe('entry points of runtimes and frameworks', () => {
     ['a listener on an object', worker(`new EventTarget().addEventListener('fetch', async () => ${BODY});`)],
     ['a service worker', { ...started('node main.js'), 'main.js': '', 'sw.js': `addEventListener('fetch', async () => ${BODY});` }],
   ])('lists none for %s', async (_, files) => {
-    expect((await reviewOf(files)).entries).toEqual([]);
+    expect(waitingEntries(await reviewOf(files))).toEqual([]);
   });
 
   it('judges a Deno server beside a front end', async () => {

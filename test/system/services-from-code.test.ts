@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { scratch } from '../support/scratch.ts';
 import { reviewOf, workload, type Files } from './support.ts';
+import { modelOf } from '../support/system-model.ts';
 
 const SERVER = `const app = require('express')();
 const pool = new (require('pg').Pool)();
@@ -19,10 +20,11 @@ function pkg(directory: string, files: Files, manifest: object = {}): Files {
 }
 
 /** Name, tracing, number of files and replicas. */
-function listed({ services = [] }: Review): string[] {
-  return services
+function listed(review: Review): string[] {
+  const tracingOf = (name: string) => modelOf(review).services.find((service) => service.name === name)?.tracing;
+  return (review.services ?? [])
     .filter(({ analysed, kind }) => analysed && kind !== 'unassigned')
-    .map(({ name, tracing, files, replicas }) => [name, tracing, files, replicas].join(' ').trim());
+    .map(({ name, files, replicas }) => [name, tracingOf(name), files, replicas].join(' ').trim());
 }
 
 const TWO = { ...ROOT, ...pkg('apps/orders', { 'src/index.js': SERVER }), ...pkg('apps/stock', { 'src/index.js': SERVER }) };

@@ -2,21 +2,24 @@
 import { expect } from 'vitest';
 import { stringify } from 'yaml';
 import { analyse } from '../../src/engine/analyse.ts';
-import type { ItemReview, Review } from '../../src/index.ts';
+import type { ItemReview, Review } from '../../checklist/index.ts';
+import type { Analysis } from '../../src/engine/result.ts';
 import { runCli } from '../support/run-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
+import { analysisOf, madeFrom } from '../support/system-model.ts';
 
 export type Files = Readonly<Record<string, string>>;
 
 /** Every review is also checked against its schema and its own tables. */
 export async function reviewOf(files: Files, ...flags: readonly string[]): Promise<Review> {
+  let analysis: Analysis | undefined;
   const { code, stdout, stderr } = await runCli(['review', '--format', 'json', ...flags], {
     cwd: scratch({ '.git/': '', ...files }),
-    analyse,
+    analyse: async (...request) => (analysis = await analyse(...request)),
   });
   expect(code, stderr).toBe(0);
-  const review = JSON.parse(stdout) as Review;
+  const review = madeFrom(analysis, JSON.parse(stdout) as Review);
   expect(violations('review', review)).toEqual([]);
   expect(contradictions(review)).toEqual([]);
   return review;
@@ -28,21 +31,18 @@ export function without(files: Files, ...paths: readonly string[]): Files {
 
 /** Items whose verdict the tables of the same report refute. */
 function contradictions(review: Review): readonly string[] {
-  const { serviceDependencies: rows = [], services = [], chains = [], systemRisks = [], locks, entries } = review;
-  const retries = [...rows, ...review.dependencies].flatMap((row) => row.retries).filter(({ attempts }) => attempts !== 1);
+  const { serviceDependencies: rows = [], services = [], systemRisks = [] } = review;
+  const locks = analysisOf(review).sites.flatMap((file) => file.locks);
+  const retries = rows.flatMap((row) => row.retries).filter(({ attempts }) => attempts !== 1);
   const repeated = retries.filter(({ attempts }) => attempts !== 2);
   const showsFault = {
     '1.1': rows.some(({ timeouts }) => timeouts.some(({ state }) => state === 'none')),
-    '1.2': entries.some(({ latency, bound }) => latency.state !== 'known' || (latency.ms ?? 0) > (bound?.ms ?? Infinity)),
-    '1.6': rows.some(({ transport }) => transport !== 'encrypted'),
     '2.1': rows.some(({ peerKind, breaker }) => peerKind === 'service' && breaker === 'none'),
-    '2.4': chains.some(({ cycle }) => cycle),
-    '2.6': locks.some(({ section }) => section.waits),
     '3.1': retries.some(({ attempts }) => attempts === 'endless'),
     '3.2': repeated.some(({ backoff }) => backoff === 'none' || backoff === 'constant'),
     '3.3': repeated.some(({ jitter }) => jitter === 'no'),
     '3.4': rows.some(({ idempotency }) => idempotency === 'writes without a key'),
-    '7.1': locks.some(({ ttl }) => ttl.state === 'none'),
+    '7.1': locks.some(({ ttl }) => ttl.kind === 'none'),
     '9.5': services.some(({ analysed, replicas }) => analysed && replicas === 1),
   };
   const applicable = [

@@ -9,6 +9,6 @@ it.each([
 ])('asks about an unknown package only if more than a verb suggests a queue: %s', async (code, asked) => {
   const root = scratch({ 'package.json': '{ "dependencies": { "@acme/platform": "1", "@acme/jobs": "1" } }', 'main.ts': code });
   const { unseenWork = [], blindSpots } = buildReview(await analyse({ root }));
-  expect(unseenWork.map(({ library }) => library)).toEqual(asked);
+  expect(unseenWork.map(({ what }) => what)).toEqual(asked.map((library): unknown => expect.stringContaining(library)));
   expect(JSON.stringify(blindSpots)).toContain('@acme/');
 });

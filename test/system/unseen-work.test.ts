@@ -27,37 +27,45 @@ describe('the question about unseen background work', () => {
   it.each([
     [
       'an untraced wrapper',
-      'untraced',
+      'no send or worker was traced',
       `import PgBoss from 'pg-boss'; import { hold } from 'holder'; await hold(PgBoss).work('mail', run);`,
     ],
-    ['a client whose calls are not seen', 'untraced', `${BOSS} import { start } from 'runner'; start(boss);`],
-    ['a handler of another package', 'unresolved-handler', `${BOSS} import { run } from 'runner'; await boss.work('mail', run);`],
-    ['a loop', 'shared-registration', `${BOSS} for (const [name, run] of Object.entries({ mail, bill })) await boss.work(name, run);`],
+    ['a client whose calls are not seen', 'no send or worker was traced', `${BOSS} import { start } from 'runner'; start(boss);`],
+    [
+      'a handler of another package',
+      'the code that one of its workers runs',
+      `${BOSS} import { run } from 'runner'; await boss.work('mail', run);`,
+    ],
+    [
+      'a loop',
+      'this code handles several kinds',
+      `${BOSS} for (const [name, run] of Object.entries({ mail, bill })) await boss.work(name, run);`,
+    ],
     [
       'a callback for each job',
-      'shared-registration',
+      'this code handles several kinds',
       `${BOSS} [{ name: 'mail', run: mail }, { name: 'bill', run: bill }].forEach((one) => boss.work(one.name, (job) => one.run(job)));`,
     ],
     [
       'a wrapper that a loop calls',
-      'shared-registration',
+      'this code handles several kinds',
       `${BOSS} function register(name, run) { return boss.work(name, run); }
       await register('first', mail);
       for (const [name, run] of Object.entries({ mail, bill })) await register(name, run);`,
     ],
     [
       'a table of handlers',
-      'shared-registration',
+      'this code handles several kinds',
       `${BOSS} const table = { mail, bill }; await boss.work('all', async (job) => { await table[job.data.kind](job); });`,
     ],
     [
       'a registry of handlers',
-      'shared-registration',
+      'this code handles several kinds',
       `${BOSS} export const registry = new Map(); await boss.work('all', async (job) => { await registry.get(job.data.kind).run(job); });`,
     ],
-    ['a send without any worker', 'no-worker', `${BOSS} await boss.send('mail', {});`],
+    ['a send without any worker', 'no worker was found', `${BOSS} await boss.send('mail', {});`],
   ])('is asked for %s', async (_, reason, main) => {
-    expect(await unseenIn(project(main))).toMatchObject([{ library: 'pg-boss', reason, services: ['shop'] }]);
+    expect(await unseenIn(project(main))).toMatchObject([{ what: expect.stringMatching(`^shop uses pg-boss, but ${reason}`) as string }]);
   });
 
   it.each([
@@ -86,7 +94,9 @@ describe('the question about unseen background work', () => {
   });
 
   it('is asked for a Temporal worker until its workflows are listed', async () => {
-    expect(await unseenIn(project(TEMPORAL, { 'activities.ts': ACTIVITIES }))).toMatchObject([{ reason: 'unlisted-workflows' }]);
+    expect(await unseenIn(project(TEMPORAL, { 'activities.ts': ACTIVITIES }))).toMatchObject([
+      { what: expect.stringContaining('the workflows that its worker loads') as string },
+    ]);
     const listed = project(`import './workflows'; ${TEMPORAL}`, { 'activities.ts': ACTIVITIES, 'workflows.ts': WORKFLOWS });
     expect(await unseenIn(listed)).toBeUndefined();
   });

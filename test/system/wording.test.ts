@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Review, SystemRisk } from '../../src/index.ts';
+import type { Review, SystemRisk } from '../../checklist/index.ts';
 import { cures } from '../../rules/shared/advice/cures.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';
 import { failures, get, itemOf, reviewOf, route, server, service } from './support.ts';

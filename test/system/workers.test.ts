@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { get, reviewOf, service, type Files } from './support.ts';
+import { waitingEntries } from '../support/system-model.ts';
 
 const WORK = `export async function bill() { await ${get('https://billing.acme.dev')}; }
 export async function ship() { await ${get('https://shipping.acme.dev')}; }`;
@@ -7,14 +8,12 @@ export async function ship() { await ${get('https://shipping.acme.dev')}; }`;
 /** Each entry point as its name, its source, whether it arrives again, and how many remote calls it makes. */
 async function listed(code: string, files: Files = {}): Promise<readonly string[]> {
   const main = `import { bill, ship } from './work.js';\nconst Queues = { bills: 'bills' };\n${code}`;
-  const { services = [], entries } = await reviewOf({ ...service('jobs', main, { agenda: '6' }), 'jobs/work.js': WORK, ...files });
-  expect(services[0]?.kind).toBe('worker');
-  const points = services.flatMap(({ entryPoints }) => entryPoints);
-  expect(entries).toHaveLength(points.length);
-  return points
-    .map(({ name, delivery }) =>
-      [name, delivery?.sources, delivery?.redelivery, entries.find((row) => row.name === name)?.calls.length].join(' | '),
-    )
+  const review = await reviewOf({ ...service('jobs', main, { agenda: '6' }), 'jobs/work.js': WORK, ...files });
+  expect(review.services?.[0]?.kind).toBe('worker');
+  const entries = waitingEntries(review);
+  expect(entries).toHaveLength(review.services?.flatMap(({ entryPoints }) => entryPoints).length);
+  return entries
+    .map(({ name, delivery, latency }) => [name, delivery?.sources, delivery?.redelivery, latency.calls.length].join(' | '))
     .sort();
 }
 

@@ -16,7 +16,7 @@ describe('the advice for a streamed response', () => {
     `export class Download { constructor(readonly onChunk: () => void) {} start(url: string) { https.get(url, (response) => { response.on('data', this.onChunk); }); } }`,
   ])('is an idle timeout: %s', (text) => {
     expect(remedyIn(text)?.fix).toContain('destroy the request on its `timeout` event');
-    expect(remedyIn(text)?.edit).toBeUndefined();
+    expect(remedyIn(text)?.changes).toBeUndefined();
   });
 
   it.each([

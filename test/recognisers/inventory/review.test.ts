@@ -103,7 +103,6 @@ describe('the inventory of a review', () => {
       ...sound.review,
       inventory: [],
       hotspotDigests: undefined,
-      startHere: [],
       pageAgenda: sound.review.pageAgenda.filter(({ kind }) => kind === 'problem'),
       pageQuestions: faulty.review.pageQuestions,
       progress: { ...sound.review.progress, places: { open: 0, settled: 0, risk: 0 } },

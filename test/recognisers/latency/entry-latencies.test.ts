@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { entryLatenciesOf } from '../../../src/recognisers/latency/entry-latencies.ts';
-import { programOf } from '../../support/program.ts';
+import { entryLatencies } from '../../support/entry-latencies.ts';
 
 const head = `import express from 'express'; import { z } from 'zod'; import { setTimeout as sleep } from 'node:timers/promises';
   const app = express();
   const read = (path: string, ms: number) => fetch('https://stock.acme.dev/' + path, { signal: AbortSignal.timeout(ms) });`;
 
 function entriesIn(text: string, others: Readonly<Record<string, string>> = {}) {
-  const program = programOf({ ...others, 'service.ts': `${head} ${text}` });
-  const unit = program.unit('service.ts');
-  return unit === undefined ? [] : entryLatenciesOf(program, unit);
+  return entryLatencies({ ...others, 'service.ts': `${head} ${text}` }, 'service.ts');
 }
 
 function latencyOf(text: string, others: Readonly<Record<string, string>> = {}) {
@@ -101,7 +98,6 @@ describe('the worst-case latency of an entry point', () => {
       `app.post('/orders', async (request, response) => { await read('a', 2000); await fetch('https://pay.acme.dev'); response.end(); });`,
     );
     expect(open).toMatchObject({ ms: 2000, end: 'unbounded', because: 'fetch has no timeout', formula: '2 s + ∞', requests: 2 });
-    expect(open.related.map(({ message }) => message)).toEqual(['fetch has no timeout', 'fetch is the slowest step with a known duration']);
     expect(
       latencyOf(
         `app.post('/orders', async (request, response) => { for (const id of request.body.ids) await read(id, 1000); response.end(); });`,

@@ -78,7 +78,7 @@ describe('an election through a Kubernetes Lease', () => {
     const { evidence } = itemOf(review, '7.6');
     expect(evidence).toMatchObject([{ verdict }]);
     expect(evidence[0]?.note).toContain(note);
-    expect(review.locks).toMatchObject([{ library: 'Kubernetes Lease', purpose: 'leadership' }]);
+    expect(JSON.stringify(review.pageTables)).toContain('(election)');
     expect(itemOf(review, '8.1').sites).toMatchObject({ holds: 1, breaks: 0 });
     expect(review.findings.map(({ rule }) => rule)).not.toContain('no-homegrown-leader-election');
   });

@@ -88,14 +88,14 @@ describe('require-timeout: what breaks', () => {
   });
 
   it('offers the edit and shows where the cause is', () => {
-    const edit = {
-      kind: 'set-option',
-      path: 'timeout',
-      value: 'ms',
-      target: { kind: 'argument', offset: 120, index: 1, count: 1 },
-    } as const;
-    const judgement = judge({ remedy: { fix: 'timeout: 5000', edit }, deadline: { ...none('disabled'), at: at(9) } as Deadline });
-    expect(judgement.edits).toEqual([edit]);
+    const changes = [
+      {
+        target: { kind: 'argument', offset: 120, index: 1, count: 1 },
+        options: [{ path: 'timeout', value: { kind: 'timeout', form: 'ms' } }],
+      },
+    ] as const;
+    const judgement = judge({ remedy: { fix: 'timeout: 5000', changes }, deadline: { ...none('disabled'), at: at(9) } as Deadline });
+    expect(judgement.changes).toEqual(changes);
     expect(judgement.related).toEqual([{ location: at(9), message: 'set here' }]);
   });
 
