@@ -14,6 +14,7 @@ const CRASH = 'goes unhandled';
 const CLEANUP = /would (?:skip|leave) .* at \w\.js:\d/;
 const RESPONSE = 'reads `error.response`';
 const STORED = 'The promise is stored';
+const HIDES = 'may hide a timeout';
 const WRITE = 'can cancel a write';
 
 const dependencies = {
@@ -97,10 +98,11 @@ describe('an edit that adds an error is plain only if every caller leads to a re
   });
 
   it.each([
-    [PLAIN, "@Get('/')"],
-    [BACKGROUND, "@Cron('* * * * *')"],
-  ])('%s for a method under %s', async (expected, decorator) => {
-    expect(await editFor(`${NEST}@Controller() export class A { ${decorator} async run() { ${CAUGHT} } }`, 'b.ts')).toMatch(expected);
+    [PLAIN, "@Get('/')", 'await load();'],
+    [HIDES, "@Get('/')", CAUGHT],
+    [BACKGROUND, "@Cron('* * * * *')", CAUGHT],
+  ])('%s for a method under %s: %s', async (expected, decorator, body) => {
+    expect(await editFor(`${NEST}@Controller() export class A { ${decorator} async run() { ${body} } }`, 'b.ts')).toMatch(expected);
   });
 
   it('follows an unresolved call that has the name of a method', async () => {
@@ -143,7 +145,7 @@ describe('an edit needs --unsafe if its error would skip cleanup, or a handler e
     [CLEANUP, 'const client = await pool.connect(); await load(); client.release();'],
     [CLEANUP, 'const release = await pool.acquire(); await load(); release();'],
     [PLAIN, 'running = true; try { await load(); } finally { running = false; }'],
-    [PLAIN, 'running = true; try { await load(); } catch {} running = false;'],
+    [HIDES, 'running = true; try { await load(); } catch {} running = false;'],
     [PLAIN, 'const client = await pool.connect(); try { await load(); } finally { client.release(); }'],
     [PLAIN, 'let done = true; await load(); done = false; return done;'],
     [PLAIN, 'state.last = await load();'],
@@ -153,10 +155,10 @@ describe('an edit needs --unsafe if its error would skip cleanup, or a handler e
     [RESPONSE, 'try { await load(); } catch (e) { if (e.response.status === 404) return null; throw e; }'],
     [RESPONSE, 'try { await load(); } catch (e) { if (e.response) pool.log(); return e.response.status; }'],
     [RESPONSE, 'const report = (e) => e.response.data; load().catch((e) => report(e));'],
-    [PLAIN, 'try { await load(); } catch (e) { return e.response?.status; }'],
-    [PLAIN, 'try { await load(); } catch (e) { if (e.response) return e.response.status; }'],
-    [PLAIN, 'try { await load(); } catch (e) { if (!e.response) throw e; return e.response.status; }'],
-    [PLAIN, 'try { await load(); } catch (e) { return e.response && e.response.status; }'],
+    [PLAIN, 'try { await load(); } catch (e) { throw new Error(e.response?.status); }'],
+    [PLAIN, 'try { await load(); } catch (e) { if (e.response) throw new Error(e.response.status); throw e; }'],
+    [PLAIN, 'try { await load(); } catch (e) { if (!e.response) throw e; throw new Error(e.response.status); }'],
+    [PLAIN, 'try { await load(); } catch (e) { throw new Error(e.response && e.response.status); }'],
   ])('%s: %s', async (expected, body) => {
     const caller = `let running = false;\nconst state = {}, active = new Set();\nexport async function run(id, pool) { ${body} }`;
     expect(await editFor(caller)).toMatch(expected);

@@ -26,15 +26,15 @@ describe('a signal under a framework that does not catch rejections', () => {
   const route = (call: string, onError = 'res.sendStatus(502);'): string =>
     `${APP}app.post('/', async (req, res, next) => { try { await ${call}; res.end(); } catch (error) { ${onError} } });`;
 
-  it.each(['res.status(error.code || 500).send(error.message);', 'error.message = "Rates: " + error.message; res.send(error);'])(
-    'is unsafe although the handler catches: %s',
-    async (onError) => {
-      const source = route('fetch(process.env.UP)', onError);
-      await expectEdit(UNCAUGHT, source, EXPRESS_4);
-      await expectEdit(PLAIN, source, { express: '5.1.0' });
-      await expectEdit(PLAIN, source, { ...EXPRESS_4, 'express-async-errors': '3.1.1' });
-    },
-  );
+  it.each([
+    'res.status(error.code || 500).send(error.message);',
+    'error.message = "Rates: " + error.message; res.status(502).send(error);',
+  ])('is unsafe although the handler catches: %s', async (onError) => {
+    const source = route('fetch(process.env.UP)', onError);
+    await expectEdit(UNCAUGHT, source, EXPRESS_4);
+    await expectEdit(PLAIN, source, { express: '5.1.0' });
+    await expectEdit(PLAIN, source, { ...EXPRESS_4, 'express-async-errors': '3.1.1' });
+  });
 
   it.each([
     route('load()'),

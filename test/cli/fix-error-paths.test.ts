@@ -11,6 +11,7 @@ const EXIT = 'through `process.exit`';
 const STORED = 'The promise is stored';
 const UNFOLLOWED = 'could not be followed to a handler';
 const UNREAD = 'not seen to be read whole';
+const HIDES = 'may hide a timeout';
 const PLAIN = 'plain';
 
 const service = (files: Record<string, string>, more: object = {}) =>
@@ -42,11 +43,11 @@ const HTTP = "import http from 'node:http';";
 
 const USES = [
   [PLAIN, 'return load(url);'],
-  [PLAIN, 'try { await load(url); } catch (error) { console.warn(error instanceof Error ? error.message : error); }'],
-  [PLAIN, 'load(url).catch(console.warn);'],
-  [PLAIN, 'load(url).then(() => {}, () => {});'],
+  [HIDES, 'try { await load(url); } catch (error) { console.warn(error instanceof Error ? error.message : error); }'],
+  [HIDES, 'load(url).catch(console.warn);'],
+  [HIDES, 'load(url).then(() => {}, () => {});'],
   [PLAIN, 'await Promise.all([url].map((one) => load(one)));'],
-  [PLAIN, 'const all = []; all.push(load(url)); await Promise.allSettled(all);'],
+  [HIDES, 'const all = []; all.push(load(url)); await Promise.allSettled(all);'],
   [PLAIN, 'kept ??= await load(url); return kept;'],
   [CRASH, 'void load(url);'],
   [CRASH, 'try { load(url); } catch {}'],
@@ -93,7 +94,7 @@ describe('one slow response, then a healthy one', () => {
     if (isEdited) return;
     await expectEdit(root, expected);
     await fallacies(root, 'fix', '--rule', 'require-timeout', '--unsafe');
-    expect(survives(root)).toBe(false);
+    expect(survives(root)).toBe(expected === HIDES);
   });
 });
 

@@ -93,11 +93,13 @@ describe('the preconditions of an edit', () => {
       "import { Sequelize } from 'sequelize';\nconst db = new Sequelize({ dialect: 'postgres' });\nexport const f = () => db.query('SELECT 1');",
     ],
     ['signal', 'export const f = async (base, job) => (await fetch(`${base}/jobs/${job.id}`)).json();'],
-    ['timeout', inFunction(`try { await axios.get('https://vms.internal/vm'); } catch { await ${REFUND}; }`)],
+    ['timeout', inFunction(`try { await axios.get('https://vms.internal/vm'); } catch (error) { await ${REFUND}; throw error; }`)],
     ['timeout', inFunction("await axios.post('https://vms.internal/graphql', { query: '{ vms }' });")],
     [
       'timeout',
-      inFunction("for (let i = 0; i < 3; i++) { try { return (await axios.get('https://vms.internal/vm')).data.id; } catch {} }"),
+      inFunction(
+        "for (let i = 0; i < 3; i++) { try { return (await axios.get('https://vms.internal/vm')).data.id; } catch (error) { throw error; } }",
+      ),
     ],
     ['commandTimeout', REDIS],
   ])('writes %s: %s', async (option, source) => {

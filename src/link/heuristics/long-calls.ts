@@ -65,7 +65,7 @@ export const UPLOAD_OPTION = heuristic(
   ['headers.Content-Type=application/json'],
 );
 export const DOWNLOAD_OPTION = heuristic(
-  /^(?:responseType=(?:arraybuffer|blob|buffer)|encoding=null|onDownloadProgress=|headers\.range=|alt=media)/i,
+  /^(?:responseType=(?:arraybuffer|blob|buffer)|encoding=(?:null|binary)|onDownloadProgress=|headers\.range=|alt=media)/i,
   ['responseType=arraybuffer'],
   ['responseType=json'],
 );
@@ -81,6 +81,8 @@ export const LONG_POLL_OPTION = heuristic(
   ['timeout=0'],
 );
 
+/** The value of a `Content-Disposition` header. */
+export const ATTACHMENT = heuristic(/^attachment(?:;|$)/i, ['attachment; filename=rows.csv'], ['attachments']);
 /** A member that is read from a response. */
 export const BINARY_READER = heuristic(/^(?:arrayBuffer|blob|buffer|bytes|rawBody)$/, ['arrayBuffer'], ['json']);
 export const STREAM_READER = heuristic(/^(?:pipe|pipeline|pipeTo|pipeThrough|getReader|fromWeb)$/, ['pipe'], ['text']);

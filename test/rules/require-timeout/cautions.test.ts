@@ -67,6 +67,11 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-start-up': { guess: `${LOAD}\nload().catch(() => {});`, hasPlace: true },
   'no-background-work': { guess: `${LOAD}\nsetInterval(() => load().catch(() => {}), 9);`, hasPlace: true },
   'catching-framework': { guess: `${APP} ${LOAD}\napp.get('/', async () => { try { await load(); } catch {} });`, hasPlace: true },
+  'no-fallback': { guess: `${LOAD}\n${run('return load().catch(() => []);')}`, hasPlace: true },
+  'no-repeated-write': {
+    guess: `${LOAD} import retry from 'p-retry';\n${run('await retry(async () => { await other.save(); await load(); });')}`,
+    hasPlace: true,
+  },
   'known-callers': { guess: `${LOAD} export const make = () => () => load();` },
   'known-error-path': { guess: `${LOAD} ${run('return { pending: load() };')}` },
   'known-method': { guess: run('await fetch(new Request(other));') },

@@ -73,7 +73,7 @@ describe('the cautions of a timeout', () => {
 
   it.each([
     ["responseType: 'arraybuffer'", /Set `timeout: 30000` in the config, the second argument of this call\. Lower it[^.]*\.$/],
-    ["responseType: 'arraybuffer', adapter: 'fetch'", /120000.*Raise the timeout if a healthy transfer/],
+    ["responseType: 'arraybuffer', adapter: 'fetch'", /Set `timeout: 120000` in the config/],
     ["responseType: 'stream'", /120000.*Raise the timeout if a healthy transfer.*`pipeline`/],
   ])('fit an axios download with %s', async (options, message) => {
     const code = `import axios from 'axios'; export const photo = async () => (await axios.get(process.env.PHOTO, { ${options} })).data;`;

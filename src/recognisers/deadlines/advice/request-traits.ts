@@ -18,6 +18,7 @@ import { calleeText, libraryCalleeOf, namesInChain, possibleValuesOf, textOf } f
 import type { CallRef, Program, Ref } from '../../../link/values/index.ts';
 import { isLog } from '../../errors/index.ts';
 import { constantParts, isFormOfTexts } from './advice.ts';
+import { isSentAsDownload } from './sent-downloads.ts';
 import { callbackResponses, isStreamed } from './streamed-responses.ts';
 
 /** The evidence about one request. `callee`, `caller` and `urlNames` are formatted by `spacedWords`. */
@@ -38,6 +39,8 @@ export interface RequestTraits {
   /** The members that are read from the response. */
   readonly reads: readonly string[];
   readonly streams: boolean;
+  /** The reply is sent on as a download. */
+  readonly isSentOn: boolean;
 }
 
 interface Option {
@@ -67,6 +70,7 @@ export function traitsOf(program: Program, ref: CallRef): RequestTraits {
     }),
     sendsBinary: bodies.some((body) => isBinary(body) && !isText(body) && !isSmallForm(program, ref, body)),
     sendsText: optionsNamed(uploads.bodyOptions).some(isText),
+    isSentOn: isSentAsDownload(program, { unit, call }),
     ...responseUse(program, ref),
   };
 }

@@ -1,7 +1,6 @@
 /** Recognises calls for which the usual timeout may be unsafe: payments, transfers and slow calls. */
 import { advisedMs, type DeadlineFacts, type Precondition } from '../../../catalog/index.ts';
 import { callersOf, functionOf } from '../../../link/callgraph/index.ts';
-import { BINARY_READER } from '../../../link/heuristics/index.ts';
 import { argumentId } from '../../../link/ir/index.ts';
 import type { SpecialCall } from '../../../link/program-facts.ts';
 import { argumentsFrom, callees, effectOf, libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -11,7 +10,7 @@ import { lookUpOption } from '../../../models/settings/index.ts';
 import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { isRemote } from '../model/callees.ts';
 import { adviceAt } from './advice.ts';
-import { TRANSFERS, violatedByCall } from './long-calls.ts';
+import { readsFile, TRANSFERS, violatedByCall } from './long-calls.ts';
 import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
 import { isRuntimeData, traitsOf, type RequestTraits } from './request-traits.ts';
 
@@ -43,8 +42,7 @@ export function specialCallAt(
 export function isWholeDownload(program: Program, ref: CallRef): boolean {
   const callee = libraryCalleeOf(program, ref);
   if (callee?.library.category !== 'http' || effectOf(program, ref, callee) !== 'read') return false;
-  const isBuffered = traitsOf(program, ref).reads.some((name) => BINARY_READER.test(name));
-  return isBuffered && violatedByCall(program, ref, 'http', ['no-stream', 'no-long-poll']) === undefined;
+  return readsFile(traitsOf(program, ref)) && violatedByCall(program, ref, 'http', ['no-stream', 'no-long-poll']) === undefined;
 }
 
 /** The preconditions that do not apply to the advised option here. One that limits only silence cuts no download that flows. */

@@ -2,7 +2,7 @@
 import { factsOf, functionOf, isFileLocal, unitsCalling } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import { contains, enclosing, enclosingTries, EXPRESSION, functionLiteral, isAwaited } from '../../../link/ir/index.ts';
-import type { FileUnit, FunctionFacts, LoopRegion, ValueId } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionFacts, LoopRegion, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, limits, programOrFile } from '../../../link/query/index.ts';
 import { callees, type Callee, type CallRef, type Program } from '../../../link/values/index.ts';
 import { mayBeStartUpRoot } from '../../../models/start-up/index.ts';
@@ -11,6 +11,7 @@ import { isUnreferencedExport, usesOfFunction, type Host } from './function-uses
 import { mayLeaveUncaught, stepsOfFrameworks } from './functions.ts';
 import { parametersAt, timingAt } from './hosts.ts';
 import type { ErrorSource } from './model.ts';
+import { repeatedWriteOn, type Link } from './repeated-writes.ts';
 
 const UNKNOWN_CALLERS: Hazard = { unmet: 'known-callers' };
 
@@ -19,29 +20,35 @@ interface Caller {
   readonly unit: FileUnit;
   readonly id: ValueId;
   readonly helper?: FunctionFacts | undefined;
+  /** Its call on this chain. A parameter has none. */
+  readonly call?: CallEvent;
 }
 
 /** `contained`: the chain ends at a request or job handler, or at a function that nothing refers to. */
 type Step = Caller | Hazard | 'contained';
 
-/** The nearest hazard on any chain of callers. Undefined only if every chain is contained. */
+/** The nearest hazard on any chain of callers. Undefined only if every chain is contained, and no job or retry on it repeats a write. */
 export function callerHazardOf(program: Program, calls: readonly CallRef[], source: ErrorSource): Hazard | undefined {
-  const { match, visited, truncated } = search<Step>(
-    calls.flatMap((call) => stepsOfCall(program, call)),
-    {
-      order: 'breadth-first',
-      maxNodes: limits.deadlines.errorPathSteps,
-      key: (step) => (isCaller(step) ? `${step.unit.path} ${keyInFile(step)}` : step),
-      next: (step) => (isCaller(step) ? stepsOfCaller(program, step) : []),
-      matches: (step) => step !== 'contained' && !isCaller(step),
-    },
-  );
+  const starts = calls.flatMap((call) => stepsOfCall(program, call));
+  const { match, visited, truncated } = search<Step>(starts, {
+    order: 'breadth-first',
+    maxNodes: limits.deadlines.errorPathSteps,
+    key: (step) => (isCaller(step) ? `${step.unit.path} ${keyInFile(step)}` : step),
+    next: (step) => (isCaller(step) ? stepsOfCaller(program, step) : []),
+    matches: (step) => step !== 'contained' && !isCaller(step),
+  });
   if (match !== undefined && match !== 'contained' && !isCaller(match)) return match;
   if (truncated || !visited.includes('contained')) return UNKNOWN_CALLERS;
   // A `catch` that survives a reset may throw on a `DOMException`, which has a numeric `code`, a read-only `message` and no `cause`.
   const registrations = visited.flatMap((step) => (isCaller(step) ? usesOfFunction(program, step.unit, step.id).registrations : []));
   const handler = source === 'signal' ? registrations.find((one) => mayLeaveUncaught(program, one))?.handler : undefined;
-  return handler && hazardAt('catching-framework', handler.unit, factsOf(handler)?.span);
+  if (handler !== undefined) return hazardAt('catching-framework', handler.unit, factsOf(handler)?.span);
+  const links = visited.filter(isCaller).flatMap((callee) => linksAmong(stepsOfCaller(program, callee), callee));
+  return repeatedWriteOn(program, [...linksAmong(starts), ...links]);
+}
+
+function linksAmong(steps: readonly Step[], callee?: Caller): readonly Link[] {
+  return steps.filter(isCaller).flatMap(({ unit, id, call }) => (call === undefined ? [] : { unit, id, call, callee }));
 }
 
 function isCaller(step: Step): step is Caller {
@@ -62,7 +69,7 @@ function stepsOfCall(program: Program, ref: CallRef, helper?: FunctionFacts): re
   // A callee may have turned the error into a fallback value, on which the handler throws.
   const isUnguarded = isAwaited(call) && enclosingTries(unit, call).every((region) => region.catch === undefined);
   if (isUnguarded && stepsOfFrameworks(program, unit, fn.value).length > 0) return [hazardAt('catching-framework', unit, fn.span)];
-  return fn === helper ? [] : [{ unit, id: fn.value, helper }];
+  return fn === helper ? [] : [{ unit, id: fn.value, helper, call }];
 }
 
 /** A loop is taken to end if it iterates a collection, or tests a local variable that it changes, such as a counter or a cursor. */
@@ -105,7 +112,7 @@ function stepsOfHost(program: Program, host: Host, helper: FunctionFacts | undef
 }
 
 /** The unresolved method calls that have the name of a method, or of a function that leaves its file. */
-function possibleCallsOf(program: Program, unit: FileUnit, { id, name }: FunctionFacts): readonly CallRef[] {
+export function possibleCallsOf(program: Program, unit: FileUnit, { id, name }: FunctionFacts): readonly CallRef[] {
   return name === undefined || isFileLocal(unit, id) ? [] : unresolvedCallsNamed(program, unit, name);
 }
 

@@ -1,5 +1,5 @@
 /** The nodes of the graph along which the error of a timeout travels. */
-import type { FileUnit, FunctionId, ValueId } from '../../../link/ir/index.ts';
+import { isPromiseClass, type FileUnit, type FunctionId, type ValueId } from '../../../link/ir/index.ts';
 import type { Hazard } from '../model/hazard.ts';
 
 /** What an edit adds. A library's own `option` fails a call with that library's error, and a `signal` with an error of another shape. */
@@ -28,11 +28,19 @@ export interface ErrorCarrier extends Scope {
  * A value that carries the error further, or a hazard. A bare precondition is violated at the value that the step comes from.
  * An empty list of steps means that the error is handled or leaves the analysed code.
  */
-export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error' | 'known-error-path';
+export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error' | 'known-error-path' | 'no-fallback';
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */
 export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {
   const fn = scope.unit.function(id);
   if (fn === undefined || fn.kind === 'module') return ['handled-error'];
   return scope.isInHelper === true ? [] : [{ ...scope, kind: 'function', id: fn.value, ...(fn.async && { mayBeWrapper: false }) }];
+}
+
+/** The promise of `new Promise((resolve, reject) => …)`, if the value is one of those two parameters. */
+export function settlerOf(unit: FileUnit, id: ValueId): { readonly promise: ValueId; readonly rejects: boolean } | undefined {
+  const value = unit.value(id);
+  if (value?.kind !== 'parameter') return undefined;
+  const host = unit.passedTo(value.function)?.call;
+  return host && isPromiseClass(unit.callee(host)) ? { promise: host.result, rejects: value.index > 0 } : undefined;
 }
