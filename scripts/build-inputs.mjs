@@ -3,7 +3,7 @@ import { createHash, hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-const FOLDERS = ['src', 'rules', 'checklist', 'scripts'];
+const FOLDERS = ['src', 'rules', 'checklist', 'schema', 'scripts'];
 // npm rewrites its hidden lock file whenever it changes an installed package.
 const FILES = ['package.json', 'package-lock.json', 'node_modules/.package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 

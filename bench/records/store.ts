@@ -29,7 +29,7 @@ export async function writeRecord(earlier: Build, review: Review, service: strin
   await outputOf(earlier, ['answer', '--stdin', '--by', AUTHOR, ...scopeOf(service)], JSON.stringify(entries));
 }
 
-function sharedEntries({ pageQuestions = [], pageProblems = [], pageDependencies = [], guidelines }: Review): readonly object[] {
+function sharedEntries({ pageQuestions, pageProblems, pageDependencies, guidelines }: Review): readonly object[] {
   const open = pageQuestions.flatMap(({ places }) => places).filter(({ state }) => state === 'open');
   const [risky, ...fine] = [...new Set(open.map(({ id }) => id))].filter((_, index) => index % 2 === 0);
   const questions = guidelines.flatMap(({ items }) => items).filter(({ verdict }) => verdict === 'review');

@@ -23,7 +23,7 @@ export interface Builds {
 export async function upgrade(builds: Builds): Promise<Upgrade | undefined> {
   const { earlier, current, savedFile } = builds;
   const first = await reviewBy(earlier);
-  const services = (first.services ?? []).filter(({ analysed }) => analysed);
+  const services = first.services.filter(({ analysed }) => analysed);
   if (services.filter(({ kind }) => kind !== 'unassigned').length < 2) return undefined;
 
   const scopes = [undefined, ...services.map(({ name }) => name)];

@@ -53,7 +53,7 @@ function guidelineAt(at: Place, questions: readonly PageQuestion[]): number | un
 
 export function withGuideline<Risk extends Pick<ReviewerRisk, 'id' | 'items' | 'guideline' | 'at'>>(
   risk: Risk,
-  { hotspotAnswers = [], pageQuestions = [] }: Review,
+  { hotspotAnswers = [], pageQuestions }: Review,
 ): Risk {
   if (risk.items.length > 0 || risk.guideline !== undefined) return risk;
   const covered = hotspotAnswers.filter((given) => (given.risk ?? shortId(given.fingerprint)) === risk.id).flatMap(fingerprintsOf);

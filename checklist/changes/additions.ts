@@ -43,7 +43,7 @@ export function additionsSince(earlier: Review, current: Review): Pick<ReviewCha
   const { workers: now = [] } = current;
   const partners = pair(earlier.workers, now, WORKER_ROUNDS);
   const addedWorkers = now.filter((worker) => !partners.has(worker));
-  const addedPeers = addedDependencies(earlier.serviceDependencies ?? [], current.serviceDependencies ?? []);
+  const addedPeers = addedDependencies(earlier.serviceDependencies, current.serviceDependencies);
   const workers = addedWorkers.filter(({ services, at }) => couldList(services, [at]));
   const peers = addedPeers.filter(({ service, at }) => couldList([service], at));
   const skipped = addedWorkers.length - workers.length + addedPeers.length - peers.length;

@@ -20,7 +20,7 @@ export function lostItsName(change: Change, earlier: Review, current: Review): b
   return onlyIn(rowsOf(earlier, change), rowsOf(current, change), change).some(({ peerAliases }) => peerAliases === undefined);
 }
 
-function rowsOf({ serviceDependencies = [] }: Review, { service }: Change): readonly ServiceDependency[] {
+function rowsOf({ serviceDependencies }: Review, { service }: Change): readonly ServiceDependency[] {
   return serviceDependencies.filter((row) => row.service === service);
 }
 

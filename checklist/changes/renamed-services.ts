@@ -2,7 +2,7 @@
 import type { Review } from '../model/review.ts';
 
 /** The earlier review, with the current names in its scope, its dependencies, its evidence and its reviewers' entries. */
-export function withCurrentNames(earlier: Review, { services = [] }: Review): Review {
+export function withCurrentNames(earlier: Review, { services }: Review): Review {
   const names = new Map(services.flatMap(({ name, aliases = [] }) => aliases.map((alias) => [alias, name] as const)));
   const rename = (name: string): string => names.get(name) ?? name;
   return {
@@ -14,9 +14,7 @@ export function withCurrentNames(earlier: Review, { services = [] }: Review): Re
     ...(earlier.triage && {
       triage: earlier.triage.map((entry) => (entry.service === undefined ? entry : { ...entry, service: rename(entry.service) })),
     }),
-    ...(earlier.serviceDependencies && {
-      serviceDependencies: earlier.serviceDependencies.map((row) => ({ ...row, service: rename(row.service) })),
-    }),
+    serviceDependencies: earlier.serviceDependencies.map((row) => ({ ...row, service: rename(row.service) })),
     guidelines: earlier.guidelines.map((guideline) => ({
       ...guideline,
       items: guideline.items.map((item) => ({

@@ -2,7 +2,6 @@
 import { pair, type Round } from '../../src/baseline/index.ts';
 import type { UnrankedRisk } from '../answers/reviewer-risks.ts';
 import { describeOutcome } from '../answers/risk-outcome.ts';
-import { storedReviewerRisks } from '../answers/stored-reviewer-risks.ts';
 import type {
   ClosedRisk,
   EntryChange,
@@ -30,7 +29,7 @@ export function compareReviewers(
   earlier: Review,
   current: Review,
 ): { reviewers: ReviewerChanges | undefined; notCompared: readonly NotCompared[] } {
-  const before = storedReviewerRisks(earlier);
+  const { reviewerRisks: before = [] } = earlier;
   const { reviewerRisks: now = [] } = current;
   const { closedRisks: closedBefore = [] } = earlier;
   const { closedRisks: closedNow = [] } = current;
@@ -77,7 +76,7 @@ export function compareReviewers(
 
 /** In place of `compareReviewers`, for a review that did not read the answers. */
 export function ignoredReviewers(earlier: Review): ReturnType<typeof compareReviewers> {
-  const count = storedReviewerRisks(earlier).length;
+  const count = earlier.reviewerRisks?.length ?? 0;
   const reason = "--no-answers leaves out reviewers' risks, which may still be open.";
   return { reviewers: undefined, notCompared: count > 0 ? [{ in: 'earlier', reason, count }] : [] };
 }

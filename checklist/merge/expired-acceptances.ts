@@ -16,7 +16,7 @@ export function withExpiredAcceptances(stored: Review, date: string): Review {
 }
 
 function withExpiredRisks(review: Review, date: string): Review {
-  const { reviewerRisks = [], closedRisks = [], systemRisks = [], actions = [], decisions = [], plannedActions = [], guidelines } = review;
+  const { reviewerRisks = [], closedRisks = [], systemRisks, actions = [], decisions = [], plannedActions = [], guidelines } = review;
   const expired = closedRisks
     .filter(({ outcome: { expires = date } }) => expires < date)
     .map(({ outcome, ...risk }, index): ReviewerRisk => {
@@ -44,7 +44,7 @@ function withExpiredRisks(review: Review, date: string): Review {
 }
 
 function withExpiredPlaces(review: Review, date: string): Review {
-  const { answers = [], hotspotAnswers = [], pageQuestions = [] } = review;
+  const { answers = [], hotspotAnswers = [], pageQuestions } = review;
   const hasEnded = (given: Answer): boolean => given.answer === 'accepted' && isExpired(given, date);
   const ids = new Set(hotspotAnswers.filter(hasEnded).flatMap(fingerprintsOf));
   // Only its note ties a place to the acceptance of its item.
@@ -61,9 +61,8 @@ function withExpiredPlaces(review: Review, date: string): Review {
 }
 
 function withPlaces(review: Review, change: (place: QuestionPlace) => QuestionPlace): Review {
-  if (review.pageQuestions === undefined) return review;
   const changed = { ...review, pageQuestions: review.pageQuestions.map((one) => ({ ...one, places: one.places.map(change) })) };
-  return { ...changed, ...(review.progress && { progress: progressOf(changed) }) };
+  return { ...changed, progress: progressOf(changed) };
 }
 
 function withNews(review: Review, { problems = [], places = [], risks = [] }: Partial<SinceMeeting>): Review {

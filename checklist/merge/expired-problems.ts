@@ -19,7 +19,7 @@ interface ExpiredProblems extends Pick<Review, 'systemRisks' | 'pageProblems'> {
 
 export function expiredProblems(review: Review, date: string): ExpiredProblems {
   const { systemRisks, pageProblems, triage = [] } = review;
-  if (systemRisks === undefined || pageProblems === undefined) return { reopened: [] };
+  if (review.lacks?.includes('pageProblems')) return { systemRisks, pageProblems, reopened: [] };
   const expired = expiredSites(review, date);
   const risks = new Map(systemRisks.map((risk) => [risk.id, risk]));
   const problems = new Map(pageProblems.map((problem) => [problem.id, problem]));

@@ -8,7 +8,7 @@ import type { MergedReport, MergedRisk } from './merged-review.ts';
 export function mergedRisks(reports: readonly MergedReport[]): readonly MergedRisk[] {
   let ranked: readonly MergedRisk[] = reports
     .flatMap((report) =>
-      (report.review.openWork ?? []).map((work, index, all) => ({
+      report.review.openWork.map((work, index, all) => ({
         report,
         work,
         position: index - all.findIndex((other) => compareWork(work, other) === 0),
@@ -30,7 +30,7 @@ export function subjectsOf({ label, prefix, review }: MergedReport, services: re
 }
 
 function withDetails({ kind, id, title, severity, at, count }: OpenWork, report: MergedReport): MergedRisk {
-  const { repository, reviewerRisks = [], systemRisks = [] } = report.review;
+  const { repository, reviewerRisks = [], systemRisks } = report.review;
   const reviewer = reviewerRisks.find((risk) => kind === 'risk' && risk.id === id);
   const found = systemRisks.find((risk) => kind === 'problem' && risk.id === id);
   const details = { what: title, ...reviewer, ...found, ...(found?.coveredBy && found.unaddressed) };

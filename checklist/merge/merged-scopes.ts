@@ -1,10 +1,6 @@
-/** Whose ratings and outcome each report has. A service's report of a release before 0.10.0 has the repository's. */
+/** Whose ratings and outcome each report has. A service's report that lacks `recordScope` has the repository's. */
 import type { MeetingOutcome, Review } from '../model/review.ts';
 import type { MergedReport } from './merged-review.ts';
-
-function hasRepositoryRecord({ service, recordScope }: Review): boolean {
-  return service !== undefined && recordScope === undefined;
-}
 
 function repositoryLabel({ repository }: Review): string {
   return `${repository.name} (whole repository)`;
@@ -12,7 +8,7 @@ function repositoryLabel({ repository }: Review): string {
 
 /** What the report's ratings and outcome were recorded for. */
 export function recordSubject({ label, review }: MergedReport): string {
-  return hasRepositoryRecord(review) ? repositoryLabel(review) : label;
+  return review.lacks?.includes('recordScope') ? repositoryLabel(review) : label;
 }
 
 /** Its own outcome, and those that it names without counting them. */
@@ -29,6 +25,6 @@ export function outcomesIn(report: MergedReport): readonly { readonly meeting: M
 /** The outcome and the progress of what the report reviewed. */
 export function standingOf(review: Review): Pick<MergedReport, 'meeting' | 'progress'> {
   const { conclusion: { meeting } = {}, progress } = review;
-  if (hasRepositoryRecord(review)) return progress ? { progress: { ...progress, rated: 0, finished: false } } : {};
-  return { ...(meeting && { meeting }), ...(progress && { progress }) };
+  if (review.lacks?.includes('recordScope')) return { progress: { ...progress, rated: 0, finished: false } };
+  return { ...(meeting && { meeting }), progress };
 }

@@ -43,6 +43,6 @@ function overlap(a: Review, b: Review): boolean {
 function coveredPrefixes(review: Review): readonly string[] {
   const paths = reviewedPaths(review);
   if (paths.length > 0) return paths.map((path) => `${path}/`);
-  const directory = review.services?.find(({ name }) => name === review.service)?.directory ?? '';
+  const directory = review.services.find(({ name }) => name === review.service)?.directory ?? '';
   return [directory === '' || directory === '.' ? '' : `${directory}/`];
 }

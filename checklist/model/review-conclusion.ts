@@ -118,7 +118,7 @@ export interface DecisionTexts {
 /** What decisions and planned actions share. */
 export interface TrackedEntry extends Provenance {
   readonly id: string;
-  /** Its order, and its label: 2 is D2 or A2. Absent from stored reports of earlier releases. */
+  /** Its order, and its label: 2 is D2 or A2. */
   readonly number?: number;
   /** The ids of its open risks in `reviewerRisks` and `systemRisks`, by rank. */
   readonly risks: readonly string[];

@@ -35,7 +35,7 @@ export function pageAgenda(
     .filter(([first]) => !lesser.includes(first))
     .filter((topics, index) => index < Math.max(SHORT_LIST, length) || topics.some((topic) => last.includes(topic)))
     .map(([first, ...others]) => {
-      const repeats = (review.pageProblems ?? [])
+      const repeats = review.pageProblems
         .filter((problem) => [first, ...others].some(({ kind, id }) => kind === 'problem' && id === problem.id))
         .flatMap(({ places }) => places.flatMap(({ at, repeatedBy = [] }) => (lineKey(at) === lineKey(first.at) ? repeatedBy : [])))
         .flatMap((id) => open.get(id) ?? []);
@@ -54,7 +54,7 @@ function byLine(topics: readonly Topic[]): readonly (readonly [Topic, ...Topic[]
 
 /** Unused code does no harm yet, so a meeting does not start with it. */
 function workTopics(
-  { openWork = [], systemRisks = [], findings }: Review,
+  { openWork, systemRisks, findings }: Review,
   { unstarted }: Pick<SystemModel, 'unstarted'>,
 ): Record<'serious' | 'lesser' | 'last', Topic[]> {
   const topics: ReturnType<typeof workTopics> = { serious: [], lesser: [], last: [] };
@@ -72,7 +72,7 @@ function workTopics(
 
 /** A finished page folds its open places, so it starts with none. */
 function openPlaces(review: Review): ReadonlyMap<string, Topic> {
-  const { pageQuestions: questions = [], pageHides } = review;
+  const { pageQuestions: questions, pageHides } = review;
   const marked = placesOfOpenRisks(review);
   const topics = (pageHides?.openPlaces ? [] : questions).flatMap((asked) => {
     const title = QUESTIONS[asked.id]?.worry ?? asked.question;

@@ -120,7 +120,7 @@ interface Worded {
 
 /** Every hotspot, worker and other place. Those that share a row are listed one by one. */
 export function everyPlace(review: Review): readonly Pick<QuestionPlace, 'id' | 'kind' | 'at' | 'text'>[] {
-  const { guidelines, pageQuestions = [], workers = [] } = review;
+  const { guidelines, pageQuestions, workers = [] } = review;
   const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
   const places = [
     ...hotspots.map(({ fingerprint: id, source: kind, location: { path, start }, question: text }) => ({
@@ -168,14 +168,14 @@ export function undecidedIn({ guidelines }: Review): readonly Trace[] {
   );
 }
 
-function problemSites({ pageProblems = [], systemRisks = [], guidelines }: Review): readonly Evidence[] {
+function problemSites({ pageProblems, systemRisks, guidelines }: Review): readonly Evidence[] {
   return systemRisks
     .filter((risk) => pageProblems.some(({ id }) => id === risk.id))
     .flatMap((risk) => findingsByPlace(risk, guidelines).flat());
 }
 
 function listedIn(review: Review): Listed {
-  const places = (review.pageQuestions ?? []).flatMap((question) => question.places);
+  const places = review.pageQuestions.flatMap((question) => question.places);
   const accepted = review.guidelines
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .filter(({ verdict, risk }) => verdict === 'accepted' && risk !== undefined);

@@ -20,7 +20,7 @@ function stated(all: readonly Evidence[]): Notes {
 }
 
 /** A second service of one name gets a number. Stored answers use that name, so it is explained and not replaced. */
-function numberedServices({ services = [] }: Review): Notes {
+function numberedServices({ services }: Review): Notes {
   return services.flatMap(({ name, directory, declaredAt: [at] }) => {
     const first = services.find((other) => other.name !== name && other.name === name.replace(/-\d+$/, ''));
     const folder = directory === '' || directory === '.' ? "the repository's root" : `${directory}/`;
@@ -30,7 +30,7 @@ function numberedServices({ services = [] }: Review): Notes {
 
 export function notesOf(review: Review): readonly PageNote[] {
   const evidence = new Map(review.guidelines.flatMap(({ items }) => items.map((item) => [item.id, item.evidence])));
-  const practices = new Set(review.systemRisks?.flatMap(({ id, practice }) => (practice ? id : [])));
+  const practices = new Set(review.systemRisks.flatMap(({ id, practice }) => (practice ? id : [])));
   const ofChecks = (ids: readonly string[]): readonly Evidence[] =>
     ids.flatMap((id) => evidence.get(id) ?? []).filter(({ rule }) => rule === undefined);
   const held = (...ids: readonly string[]): readonly Evidence[] => ofChecks(ids).filter(({ verdict }) => verdict === 'holds');
@@ -38,13 +38,13 @@ export function notesOf(review: Review): readonly PageNote[] {
     practices.has(id) && (id === 'hand-made-lock' || review.nothingFound === undefined)
       ? ofChecks([...evidence.keys()]).filter(({ verdict, risk }) => verdict === 'breaks' && risk === id)
       : [];
-  const asks = (question: QuestionId): boolean => review.pageQuestions?.some(({ id }) => id === question) === true;
+  const asks = (question: QuestionId): boolean => review.pageQuestions.some(({ id }) => id === question);
 
-  const retries = review.serviceDependencies?.flatMap((dependency) => dependency.retries) ?? [];
+  const retries = review.serviceDependencies.flatMap((dependency) => dependency.retries);
   const libraries = [...new Set(retries.flatMap(({ by, what, attempts }) => (by === 'library' && attempts !== 1 ? what : [])))];
-  const hasTable = (table: string): boolean => review.pageTables?.some(({ id }) => id === table) === true;
+  const hasTable = (table: string): boolean => review.pageTables.some(({ id }) => id === table);
   const bare = [...new Set(lacking('no-breaker').flatMap(({ services = [] }) => services))];
-  const mayHaveBreaker = review.serviceDependencies?.some(({ service, breaker }) => breaker !== 'none' && !bare.includes(service));
+  const mayHaveBreaker = review.serviceDependencies.some(({ service, breaker }) => breaker !== 'none' && !bare.includes(service));
   const whereBare = mayHaveBreaker || held('2.1').length > 0 ? ` in the code of ${bare.join(', ')}` : '';
   const handMade = lacking('hand-made-lock');
   // Where nothing was found, an absence means nothing.

@@ -13,7 +13,7 @@ import { isSameCode, SAME_FACT } from './same-fact.ts';
 const MAX_FIXES = 5;
 
 /** In the order in which `check` has their worst findings. */
-export function problemsOf({ systemRisks = [], guidelines, findings, pageQuestions = [] }: Review): readonly PageProblem[] {
+export function problemsOf({ systemRisks, guidelines, findings, pageQuestions }: Review): readonly PageProblem[] {
   const byFingerprint = new Map(findings.map((finding) => [finding.fingerprint, finding]));
   const asked = groupBy(
     pageQuestions.flatMap(({ places }) => places),

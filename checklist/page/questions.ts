@@ -89,7 +89,7 @@ function joined(all: readonly AnsweredPlace[]): readonly QuestionPlace[] {
   }));
 }
 
-export function progressOf({ pageQuestions: questions = [], guidelines, conclusion }: Review): ReviewProgress {
+export function progressOf({ pageQuestions: questions, guidelines, conclusion }: Review): ReviewProgress {
   const places = { open: 0, settled: 0, risk: 0 };
   for (const { state } of questions.flatMap((question) => question.places)) places[state] += 1;
   const rated = guidelines.filter(({ rating }) => rating && !rating.proposed).length;

@@ -17,7 +17,7 @@ const OWN_STORES: readonly string[] = ['database', 'cache'];
 
 export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun | undefined): readonly AgendaEntry[] {
   const { system } = reviewed;
-  const { guidelines, systemRisks = [] } = review;
+  const { guidelines, systemRisks } = review;
   const ownerOf = (at: Place): string | undefined => {
     const name = /\.[cm]?[jt]sx?$/.test(at.path) ? run?.functionAt?.(at)?.name : undefined;
     return name === '' ? undefined : name;

@@ -10,9 +10,7 @@ import { isReviewerRisk, rankedRisks } from '../risks/risk-order.ts';
 export function risksAgainst({ number, rating }: GuidelineReview, review: Review): readonly RankedRisk[] {
   if (rating?.rating !== 'met' && rating?.rating !== 'n/a') return [];
   const { proposed: countsDrafts = false, risks: named = [] } = rating;
-  const problems = (review.systemRisks ?? []).filter(
-    (risk) => named.includes(risk.id) || (!risk.practice && guidelineOfProblem(risk) === number),
-  );
+  const problems = review.systemRisks.filter((risk) => named.includes(risk.id) || (!risk.practice && guidelineOfProblem(risk) === number));
   const covering = problems.flatMap(({ coveredBy = [] }) => coveredBy);
   const isConcerned = (risk: RankedRisk): boolean => {
     if (!isReviewerRisk(risk)) return problems.includes(risk);

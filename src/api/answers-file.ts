@@ -24,12 +24,7 @@ export function readAnswers(root: string, fileSystem = DISK): AnswersFile | unde
 }
 
 /** Notes on answers files in a service's or a reviewed directory, where they have no effect. */
-export function misplacedAnswers(
-  root: string,
-  { services = [] }: Review,
-  paths: readonly string[],
-  fileSystem?: FileSystem,
-): readonly string[] {
+export function misplacedAnswers(root: string, { services }: Review, paths: readonly string[], fileSystem?: FileSystem): readonly string[] {
   const exists = existsIn(root, fileSystem);
   return [...new Set([...paths, ...services.flatMap(({ directory }) => directory ?? [])])]
     .flatMap((directory) => ANSWERS_FILES.map((name) => path.posix.join(directory, name)))

@@ -2,7 +2,6 @@ import { compareReviews, type Review, type ReviewChanges } from '../../checklist
 import { existsIn } from '../discover/index.ts';
 import type { Judging } from './judge-evidence.ts';
 import type { ReviewEvidence } from './review-evidence.ts';
-import { asStoredReview } from './stored-review.ts';
 
 /** Compares a review with an earlier one, given what its analysis checked. */
 export function changesSince(
@@ -15,7 +14,7 @@ export function changesSince(
   const judged = analysis.files.filter((file) => file.judged && review.looked.contexts.includes(file.context));
   const reviewed = new Set(judged.map((file) => file.path).filter((file) => service?.files.has(file) ?? true));
   const isEnabled = (file: string, id: string): boolean => run?.rules.get(file)?.includes(id) ?? true;
-  return compareReviews(asStoredReview(earlier, '`since`'), review, {
+  return compareReviews(earlier, review, {
     ignoresAnswers,
     history,
     exists: existsIn(root, fileSystem),

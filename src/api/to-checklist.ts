@@ -1,7 +1,8 @@
 import type { Review } from '../../checklist/index.ts';
 import { toMarkdownChecklist } from '../report/index.ts';
+import { openStoredReview } from './stored-review.ts';
 
 /** The Markdown that `review --format checklist` prints. The review may be a stored one, of any release. */
 export function toChecklist(review: Review): string {
-  return toMarkdownChecklist(review);
+  return toMarkdownChecklist(openStoredReview(review, '`review`'));
 }

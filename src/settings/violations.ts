@@ -43,6 +43,7 @@ function ofProperties(schema: Schema, value: Readonly<Record<string, unknown>>, 
     .filter((name) => value[name] === undefined)
     .map((name) => ({ keys, message: `${nameOf(keys)} needs '${name}'` }));
   const wrong = Object.entries(value).flatMap(([name, member]) => {
+    if (member === undefined) return [];
     const key = keys.at(-1) === 'rules' ? ruleIdOf(name) : name;
     const own = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (own !== undefined) return violations(own, member, [...keys, name]);

@@ -73,8 +73,8 @@ it.each<[string, () => unknown]>([
   ['0.json and 1.json both cover service orders', () => whole],
   ['1.json has version 2', () => ({ ...shipping, version: 2 })],
   ['1.json is not a review report', () => ({ version: 1, findings: [] })],
-  ['1.json cannot be merged: report.guidelines', () => ({ ...shipping, guidelines: [] })],
-  ['1.json cannot be merged: report.repository.files', () => ({ ...shipping, repository: { name: 'a', files: 'javascript:1//' } })],
+  ['1.json is damaged: report.guidelines', () => ({ ...shipping, guidelines: [] })],
+  ['1.json is damaged: report.repository.files', () => ({ ...shipping, repository: { name: 'a', files: 'javascript:1//' } })],
 ])('refuses: %s', async (message, other) => {
   const { code, stdout, stderr } = await merge([orders, other()]);
   expect([code, stdout]).toEqual([2, '']);

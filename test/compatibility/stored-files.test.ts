@@ -1,8 +1,10 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../rules/shared/core/finding.ts';
+import { openStoredReview } from '../../src/api/stored-review.ts';
+import { toChecklist, type Review } from '../../src/index.ts';
 import type { BaselineEntry } from '../../src/baseline/index.ts';
 import type { CheckReport } from '../../src/report/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
@@ -27,6 +29,34 @@ describe('released reports', () => {
     expect(released).not.toEqual([]);
     // Later rules may find more.
     expect((await checkJson(service)).findings.map(identity)).toEqual(expect.arrayContaining(released.map(identity)));
+  });
+});
+
+describe('a stored review', () => {
+  const files = readdirSync(frozen, { recursive: true, encoding: 'utf8' }).filter((name) => /review[^/\\]*\.json$/.test(name));
+
+  it.each(files)('%s opens with every value that it has, and prints', (file) => {
+    const stored = readJson(file) as Review;
+    const review = openStoredReview(stored, file);
+    expect(review).toMatchObject(stored);
+    expect(review.lacks.filter((field) => field in stored)).toEqual([]);
+    expect(toChecklist(stored)).toContain(stored.guidelines[0].title);
+  });
+
+  it('says which of its empty lists its release did not write', () => {
+    const { lacks, serviceDependencies, openWork } = openStoredReview(readJson('review-v1.json'), 'first');
+    expect([serviceDependencies, lacks.includes('serviceDependencies')]).toEqual([[], true]);
+    expect(openWork).not.toEqual([]);
+    expect(openStoredReview(readJson('0.16.0/review.json'), 'last').lacks).toEqual([]);
+  });
+
+  it('may have fields of a later release, but no wrong value', () => {
+    const stored = readJson('0.16.0/review.json') as Review;
+    expect(openStoredReview({ ...stored, later: 1 }, 'a.json').date).toBe(stored.date);
+    const progress = { ...stored.progress, rated: '<b>' };
+    expect(() => openStoredReview({ ...stored, progress }, 'a.json')).toThrow(
+      'a.json is damaged: report.progress.rated must be an integer',
+    );
   });
 });
 

@@ -7,6 +7,7 @@ import { ACTING } from '../support/hostile.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { answeredDemo, HOSTILE_TEXT, RISK_TITLES } from './answered-demo.ts';
 import { DEMO_DATE, withoutScript } from './reviews.ts';
+import { openStoredReview } from '../../src/api/stored-review.ts';
 
 const RENDERERS = {
   md: toMarkdown,
@@ -52,7 +53,10 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
   });
 
   it.each(['review-v1.json', 'pay/review.json'])('renders the stored review %s', async (name) => {
-    const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, '../../fixtures/compatibility', name), 'utf8')) as Review;
+    const stored = openStoredReview(
+      JSON.parse(readFileSync(path.join(import.meta.dirname, '../../fixtures/compatibility', name), 'utf8')),
+      'stored',
+    );
     const text = await render(stored);
     expect(text).toContain(`Design review checklist: ${stored.repository.name}`);
     expect(withoutScript(text)).not.toMatch(/undefined|NaN/);

@@ -9,10 +9,7 @@ export interface CoveredProblem extends Pick<SystemRisk, 'severity'> {
 }
 
 /** The worst first. */
-export function coveredProblems(
-  subjects: readonly Subject[],
-  { guidelines, findings, systemRisks = [] }: Review,
-): readonly CoveredProblem[] {
+export function coveredProblems(subjects: readonly Subject[], { guidelines, findings, systemRisks }: Review): readonly CoveredProblem[] {
   const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
   return subjects
     .flatMap(({ section, ids }) => (section === 'triage' ? ids : []))

@@ -39,7 +39,7 @@ export function findAtLine(wanted: Citation, request: Request, review: Review): 
       ].join('\n'),
     );
   }
-  const problem = review.pageProblems?.find(({ places }) => places.some((place) => isHere(place.at)));
+  const problem = review.pageProblems.find(({ places }) => places.some((place) => isHere(place.at)));
   if (problem)
     throw new InputError(
       `${at} belongs to the problem ${problem.id}; use \`fallacies answer ${problem.id} --place ${at}\` with your flags`,
@@ -57,7 +57,7 @@ function candidatesFor(request: Request, review: Review): readonly (readonly Can
   const asked = [...askedPlaces(review), ...joinedWorkers(review).map((worker) => ({ ...worker, also: [] }))];
   const places = asked.map(({ id, text, at, also }) => ({ section: 'hotspots' as const, id, text, lines: [at], also }));
   const steps = places.map((place) => ({ ...place, lines: place.also }));
-  const problems = new Set(review.pageProblems?.map(({ id }) => id));
+  const problems = new Set(review.pageProblems.map(({ id }) => id));
   const findings = review.guidelines
     .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
     .flatMap(({ fingerprint: id, risk = '', note, what = note, path, line }): Candidate | [] =>

@@ -161,7 +161,7 @@ export function planImport(
 }
 
 /** The page saves a group's answer for each of its places. Joined again, they make one entry and raise one risk. */
-function joinedByGroup(requests: readonly Request[], { pageQuestions = [] }: Review): readonly Request[] {
+function joinedByGroup(requests: readonly Request[], { pageQuestions }: Review): readonly Request[] {
   const groups = pageQuestions.flatMap((question) => question.groups ?? []);
   const keyOf = (request: Request): string => {
     const group = groups.find(({ places }) => places.includes(request.seen?.ids[0] ?? ''));

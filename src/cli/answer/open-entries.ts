@@ -109,8 +109,7 @@ function indexItems(review: Review): ReadonlyMap<string, readonly string[]> {
   }
   for (const { id, question } of askedPlaces(review))
     if (!index.has(printedId(id))) add(id, [itemOfPlace(id, question, review) ?? String(question.guideline)]);
-  for (const { id, items } of [...(review.reviewerRisks ?? []), ...(review.closedRisks ?? []), ...(review.systemRisks ?? [])])
-    add(id, items);
+  for (const { id, items } of [...(review.reviewerRisks ?? []), ...(review.closedRisks ?? []), ...review.systemRisks]) add(id, items);
   for (const { id, risks } of [...(review.decisions ?? []), ...(review.plannedActions ?? [])])
     add(
       id,
@@ -298,7 +297,7 @@ function hotspotEntries(review: Review, listed: ReadonlySet<string>): readonly O
 }
 
 /** Items have no severity. Those that the review asks about come first, in its order, then those that lean towards no. */
-function itemEntries({ guidelines, questions = [] }: Review): readonly OpenEntry[] {
+function itemEntries({ guidelines, questions }: Review): readonly OpenEntry[] {
   const rankOf = ({ id, lean }: ItemReview): number => {
     const asked = questions.findIndex(({ item }) => item === id);
     return asked === -1 ? questions.length + Number(lean?.towards !== 'no') : asked;
@@ -330,7 +329,7 @@ function itemDetails({ verdict, because, open, hotspots = [] }: ItemReview): rea
 
 /** A failing item appears as its risks. One that is partly covered stays, and so does an assigned one that the document would name. */
 function riskEntries(review: Review, listed: ReadonlySet<string>): readonly OpenEntry[] {
-  return (review.systemRisks ?? [])
+  return review.systemRisks
     .filter(({ id, unaddressed }) => (unaddressed === undefined ? !listed.has(id) : unaddressed !== null))
     .filter(({ owner, due, ticket }) => review.conclusion !== undefined || (owner ?? due ?? ticket) === undefined)
     .map((risk) => ({ ...risk, ...risk.unaddressed }))

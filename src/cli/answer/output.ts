@@ -181,7 +181,6 @@ export function skippedLines({ unchanged: { length }, conflicts, requests }: Imp
 
 export function progressAsText(review: Review, width: number | undefined): string {
   const { progress } = review;
-  if (progress === undefined) return '';
   const lines = [
     `${progress.finished ? 'The review is finished' : 'Progress'}: ${progressCounts(review)}, ${outcomePhrase(review)}.`,
     sinceSentence(review),

@@ -240,7 +240,7 @@ async function recordBatch(recorder: Recorder, { json, page }: Batch, options: A
   const outcomes = await recorder.recordPlanned(
     (entries, context) => (plan = planImport(page, overwrite, entries, { ...context, review, versionsOf })),
   );
-  const hasServices = (review.services ?? []).filter(({ analysed }) => analysed).length > 1;
+  const hasServices = review.services.filter(({ analysed }) => analysed).length > 1;
   if (!page.hasScope && service === undefined && hasServices && outcomes.some(({ section, name }) => belongsToScope({ section, id: name })))
     await io.stderr.write(`warning: ${NO_SCOPE}\n`);
   return { outcomes, plan };

@@ -1,5 +1,5 @@
 import { mergeReviews } from '../../../checklist/index.ts';
-import { readMergeableReview } from '../../api/mergeable-review.ts';
+import { readStoredReview } from '../../api/stored-review.ts';
 import { toMergedHtml, toMergedMarkdown } from '../../report/index.ts';
 import { deliver } from '../deliver.ts';
 import type { Io } from '../io.ts';
@@ -16,7 +16,7 @@ export interface MergeCommandOptions {
 /** `fallacies merge`: writes one page from stored reviews. It reads no source file. */
 export async function runMerge(files: readonly string[], options: MergeCommandOptions, io: Io): Promise<void> {
   const { format, expiringWithin, date, output } = options;
-  const reports = files.map((file) => ({ file, review: readMergeableReview(file, io.cwd) }));
+  const reports = files.map((file) => ({ file, review: readStoredReview(file, io.cwd) }));
   const merged = mergeReviews(reports, { date: reviewDate(date, io), expiringWithin });
   await deliver(format === 'html' ? toMergedHtml(merged) : toMergedMarkdown(merged), output, io);
 }

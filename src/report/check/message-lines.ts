@@ -1,6 +1,6 @@
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 
-/** A message with each part on a line of its own. That of an earlier release is one line. */
+/** A message with each part on a line of its own. */
 export function messageLines({
   message,
   what,

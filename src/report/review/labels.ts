@@ -57,7 +57,7 @@ export function labelsNaming(letter: 'D' | 'A', entries: readonly TrackedEntry[]
   return (entries ?? []).flatMap((entry) => (entry.risks.some((id) => ids.includes(id)) ? labelOf(letter, entry) : [])).join(', ');
 }
 
-/** In the reviewer's order. Those of an earlier release are numbered as they come. */
+/** In the reviewer's order. */
 export function decisionsOf({ decisions = [] }: Review): NonNullable<Review['decisions']> {
-  return decisions.map((decision, index) => ({ number: index + 1, ...decision })).sort((a, b) => a.number - b.number);
+  return decisions.toSorted((a, b) => (a.number ?? 0) - (b.number ?? 0));
 }

@@ -69,7 +69,7 @@ const DRAWN_AS = { queue: 'broker', search: 'database', storage: 'database' } as
 
 /** Maps services, then stores and queues, then folded vendors. The peers of the worst risks and of payments are never grouped. */
 export function serviceMap(review: Review): ServiceMap {
-  const { services: declared = [], systemRisks = [] } = review;
+  const { services: declared, systemRisks } = review;
   const dependencies = worthDrawing(review);
   const members = membersOf(dependencies, declared);
   const prominent = new Set([
@@ -112,7 +112,7 @@ function blastRadius({ failsWith }: ServiceDependency): number {
 }
 
 /** Code that was not traced to a service has no box and no arrow. Its peers keep their rows in the table. */
-function worthDrawing({ serviceDependencies = [], services = [] }: Review): readonly ServiceDependency[] {
+function worthDrawing({ serviceDependencies, services }: Review): readonly ServiceDependency[] {
   return serviceDependencies.filter(({ service, peer }) => isDrawn(service, services) && isDrawn(peer, services));
 }
 

@@ -19,7 +19,7 @@ export function numberOn(agenda: readonly AgendaEntry[], problem: Problem): numb
 export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room: Room, markup: Markup): readonly ListItem[] {
   const { text, strong, bold, italic } = markup;
   const problems = problemsOf(review);
-  const places = (review.pageQuestions ?? []).flatMap((question) => question.places);
+  const places = review.pageQuestions.flatMap((question) => question.places);
   return agenda.flatMap((entry, index): ListItem | [] => {
     const anchor = `start-${index + 1}`;
     if (entry.kind === 'risk') {

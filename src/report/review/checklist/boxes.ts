@@ -51,7 +51,6 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
 /** `Progress: 30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated, no outcome yet.` */
 export function progressLine(review: Review, markup: Markup): string {
   const { progress } = review;
-  if (progress === undefined) return '';
   const lead = markup.strong(progress.finished ? 'Review finished:' : 'Progress:');
   return spaced(lead, `${progressCounts(review)}, ${markup.text(outcomePhrase(review))}.`, sinceLine(review, markup));
 }

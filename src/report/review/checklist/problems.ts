@@ -13,7 +13,7 @@ export interface Problem extends PageProblem {
 }
 
 /** Each with its risk. */
-export function problemsOf({ pageProblems = [], systemRisks = [] }: Review): readonly Problem[] {
+export function problemsOf({ pageProblems, systemRisks }: Review): readonly Problem[] {
   return pageProblems.flatMap((problem) =>
     systemRisks.filter(({ id }) => id === problem.id).map((risk) => ({ ...problem, risk, title: risk.title ?? risk.what })),
   );

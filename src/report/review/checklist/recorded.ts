@@ -25,7 +25,7 @@ export function foldedRiskSection(review: Review, markup: Markup): Section {
 
 /** Without the entries that are printed elsewhere: a problem names its own owner and cover, and a place its answer. */
 export function remainingRecords(review: Review): Review {
-  const { pageProblems = [], pageQuestions = [] } = review;
+  const { pageProblems, pageQuestions } = review;
   const triage = (review.triage ?? []).filter(
     ({ id, status, dismissed, problem, noLongerFound }) =>
       !noLongerFound && (status !== 'applied' || (dismissed ?? problem) !== undefined || !pageProblems.some((one) => one.id === id)),

@@ -26,7 +26,7 @@ const UNFOLLOWED_FILES: ReadonlyMap<string, string> = new Map([
 const MANY_CALLS = 10;
 
 /** The gaps of the services in which most routes have no known handler. The largest first. */
-function lostRoutes({ blindSpots = [] }: Review): readonly BlindSpot[] {
+function lostRoutes({ blindSpots }: Review): readonly BlindSpot[] {
   return blindSpots
     .filter(({ routes }) => routes !== undefined && routes.unfollowed > routes.followed)
     .toSorted((a, b) => (b.routes?.unfollowed ?? 0) - (a.routes?.unfollowed ?? 0));
@@ -34,7 +34,7 @@ function lostRoutes({ blindSpots = [] }: Review): readonly BlindSpot[] {
 
 /** The databases that take most calls of a service, though none of its entry points was seen to wait for them. The busiest first. */
 function lostStores(review: Review): readonly ServiceDependency[] {
-  const { serviceDependencies = [], services = [], nothingFound } = review;
+  const { serviceDependencies, services, nothingFound } = review;
   const explained = lostRoutes(review).map(({ routes }) => routes?.service);
   const served = services.filter(({ name, kind }) => kind === 'server' && !explained.includes(name)).map(({ name }) => name);
   const callsOf = (service: string): number => serviceDependencies.reduce((sum, one) => sum + (one.service === service ? one.calls : 0), 0);
@@ -53,7 +53,7 @@ function isAt({ at }: ServiceDependency, spot: BlindSpot): boolean {
 
 /** The code, stores, queues, payment providers and client packages whose calls were not followed, by their names in markup. The largest first. */
 function mainGaps(review: Review, { text, code }: Markup): readonly (readonly [string, readonly [BlindSpot, ...BlindSpot[]]])[] {
-  const { blindSpots = [], serviceDependencies = [], pageDependencies = [] } = review;
+  const { blindSpots, serviceDependencies, pageDependencies } = review;
   const lost = lostRoutes(review);
   const packages = pageDependencies.filter(({ isPackage }) => isPackage);
   const nameOf = (spot: BlindSpot): string => {
@@ -99,8 +99,8 @@ export function notFollowedLine(review: Review, markup: Markup): string {
 
 export function unseenBlocks(review: Review, markup: Markup): readonly string[] {
   const { text, code, place, paragraph, list, fold } = markup;
-  const { unseenWork = [], services = [], nothingFound } = review;
-  const blindSpots = (review.blindSpots ?? []).filter(({ reason }) => reason !== nothingFound);
+  const { unseenWork = [], services, nothingFound } = review;
+  const blindSpots = review.blindSpots.filter(({ reason }) => reason !== nothingFound);
   const atTop = new Set(
     mainGaps(review, markup)
       .slice(0, MAX_NAMED)

@@ -24,7 +24,7 @@ export interface Glance {
 }
 
 /** Each with its risk. */
-export function workOf({ openWork = [], systemRisks = [], reviewerRisks = [] }: Review): readonly Work[] {
+export function workOf({ openWork, systemRisks, reviewerRisks = [] }: Review): readonly Work[] {
   return openWork.flatMap((work) => {
     const risk = (work.kind === 'risk' ? reviewerRisks : systemRisks).find(({ id }) => id === work.id);
     return risk ? { ...work, risk } : [];
@@ -41,7 +41,7 @@ export function workTitle({ title, risk }: Work, markup: Markup): string {
 }
 
 /** What has an owner without being on the list, such as one finding of a problem. */
-export function otherActions({ actions = [], openWork = [] }: Review): readonly Action[] {
+export function otherActions({ actions = [], openWork }: Review): readonly Action[] {
   return actions.filter(({ id, kind }) => kind !== 'reviewer-risk' && !openWork.some((work) => work.id === id));
 }
 
@@ -53,7 +53,7 @@ function tallyOf(work: readonly OpenWork[], questions: Tally['questions']): Tall
 
 export function totalOf(review: Review): Tally {
   return tallyOf(
-    review.openWork ?? [],
+    review.openWork,
     glancesOf(review).flatMap(({ tally }) => tally.questions),
   );
 }
@@ -62,7 +62,7 @@ export function totalOf(review: Review): Tally {
 export function progressCounts(review: Review): string {
   const total = totalOf(review);
   const hotspots = openHotspots(total);
-  const left = review.progress?.finished
+  const left = review.progress.finished
     ? [hotspots > 0 && `${count(hotspots, 'hotspot')} left unjudged`]
     : [hotspots > 0 && hotspotsText(total), questionsText(total)];
   return [...left, ratedText(glancesOf(review).map(({ rating }) => rating))].filter(Boolean).join(', ');
@@ -75,14 +75,14 @@ export function severityCounts({ problems, risks }: Tally): string {
 
 /** `2 problems and 1 risk open (1 critical, 2 high).`, as plain text. Empty if nothing is open and nothing was found to judge. */
 export function workSentence(review: Review): string {
-  const { openWork = [], pageProblems = [], nothingFound } = review;
+  const { openWork, pageProblems, nothingFound } = review;
   const total = totalOf(review);
   if (openWork.length > 0) return `${workText(total)} (${severityCounts(total)}).`;
   if (pageProblems.length > 0) return 'No problem is open.';
   return nothingFound === undefined ? 'The rules found no problem in the calls that they followed.' : '';
 }
 
-export function glancesOf({ guidelines, openWork = [], pageQuestions = [] }: Review): readonly Glance[] {
+export function glancesOf({ guidelines, openWork, pageQuestions }: Review): readonly Glance[] {
   return guidelines.map(({ number, title, rating }) => {
     const work = openWork.filter((one) => one.guidelines.includes(number));
     const signed = rating?.proposed ? undefined : rating;

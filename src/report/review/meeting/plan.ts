@@ -26,7 +26,7 @@ export function worstFirst(risks: readonly RankedRisk[]): readonly RankedRisk[] 
 }
 
 export function planOf(review: Review): Plan {
-  const { reviewerRisks = [], systemRisks = [], plannedActions = [] } = review;
+  const { reviewerRisks = [], systemRisks, plannedActions = [] } = review;
   const decisions = decisionsOf(review);
   const named = new Set([...decisions, ...plannedActions].flatMap((entry) => entry.risks));
   const position = ({ number = Number.MAX_SAFE_INTEGER }: ReviewerRisk): number => number;

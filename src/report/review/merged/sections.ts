@@ -45,7 +45,7 @@ function sharedSection({ shared, reports }: MergedReview, markup: Markup, markup
     rows.length === 0
       ? [paragraph('None was seen.')]
       : [table(head, rows), paragraph('Dependencies are matched by name. One name can stand for separate instances.')];
-  const older = reports.filter(({ review }) => review.serviceDependencies === undefined).map(({ label }) => label);
+  const older = reports.filter(({ review }) => review.lacks?.includes('serviceDependencies')).map(({ label }) => label);
   if (older.length > 0) {
     blocks.push(paragraph(text(`Not compared, because the report is of an earlier release: ${older.join(', ')}.`)));
   }
@@ -83,7 +83,7 @@ function reportSection({ reports }: MergedReview, { text, strong, table, paragra
   return { id: 'reports', title: 'Reports and blind spots', blocks };
 }
 
-function notCovered({ blindSpots = [], services = [], looked }: Review): string {
+function notCovered({ blindSpots, services, looked }: Review): string {
   const unanalysed = services.filter(({ analysed }) => !analysed).map(({ name }) => name);
   return (
     [

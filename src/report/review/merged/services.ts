@@ -15,15 +15,14 @@ const TONES = { approved: 'pass', 'approved with conditions': 'partial', 'change
 export function serviceSection({ reports }: MergedReview, markup: Markup, drawTiles: DrawTiles): Section {
   const { text, strong, badge, heading, paragraph } = markup;
   const blocks = reports.flatMap(({ label, review, meeting, progress }, index) => {
-    // A service's report of a release before 0.10.0 has the repository's ratings.
-    const hasOwnRatings = review.service === undefined || review.recordScope !== undefined;
+    const hasOwnRatings = !review.lacks?.includes('recordScope');
     const glances = glancesOf(review).map((glance) => (hasOwnRatings ? glance : { ...glance, rating: '', conflicts: 0 }));
     const standing = spaced(
       meeting && !meeting.proposed ? badge(capitalised(datedVerdict(meeting)), TONES[meeting.verdict]) : badge('No outcome yet', 'n/a'),
       strong(spaced(review.nothingFound, workSentence(review))),
-      progress ? `${questionsText(totalOf(review))},` : 'This report of an earlier release lists no questions.',
+      review.lacks?.includes('progress') ? 'This report of an earlier release lists no questions.' : `${questionsText(totalOf(review))},`,
       `${ratedText(glances.map(({ rating }) => rating))}.`,
-      progress?.finished && 'The review is finished.',
+      progress.finished && 'The review is finished.',
       meeting?.since && sinceLine(review, markup),
     );
     return [heading(text(label), `service-${index + 1}`), paragraph(standing), drawTiles(glances, markup)];

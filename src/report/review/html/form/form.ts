@@ -115,7 +115,7 @@ function raisedAt(
   { id, reason = '', fix, ticket, proposed, proposedOutcome, expiredAcceptance }: ReviewerRisk,
   review: Review,
 ): readonly string[] {
-  const { pageQuestions = [], hotspotAnswers = [], triage = [], decisions = [], plannedActions = [], guidelines } = review;
+  const { pageQuestions, hotspotAnswers = [], triage = [], decisions = [], plannedActions = [], guidelines } = review;
   const naming = [...decisions, ...plannedActions, ...guidelines.flatMap(({ rating }) => rating ?? [])];
   const isNamed = triage.some(({ risk }) => risk === id) || naming.some(({ risks }) => risks?.includes(id));
   const hasOwnReason = !pageQuestions.some(({ question }) => reason.endsWith(`"${question}"`));

@@ -32,7 +32,7 @@ function riskValues({ what, severity, owner, due }: Partial<Pick<ReviewerRisk, '
   return { choice: 'risk', title: what, severity, owner, due };
 }
 
-function placeAnswers({ pageQuestions = [], hotspotAnswers = [], reviewerRisks = [], closedRisks = [] }: Review): readonly Keyed[] {
+function placeAnswers({ pageQuestions, hotspotAnswers = [], reviewerRisks = [], closedRisks = [] }: Review): readonly Keyed[] {
   const risks = [...reviewerRisks, ...closedRisks];
   const open = new Set(pageQuestions.flatMap(({ places }) => places.filter(({ state }) => state === 'open').map(({ id }) => id)));
   return hotspotAnswers.flatMap(({ fingerprint, also = [], answer, why, risk = fingerprint }) => {

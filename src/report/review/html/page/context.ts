@@ -41,7 +41,7 @@ export interface PageContext extends Printers {
 
 export function pageContext(printers: Printers): PageContext {
   const { review, markup } = printers;
-  const { pageQuestions = [] } = review;
+  const { pageQuestions } = review;
   const work = workOf(review);
   const problems = problemsOf(review);
   const chapters = review.guidelines.map((guideline): Chapter => {

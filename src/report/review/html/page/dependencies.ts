@@ -49,7 +49,7 @@ export function dependencySection(context: PageContext): Html {
   );
 }
 
-function drawnUsers(rows: readonly PageDependency[], { review: { services = [] } }: PageContext): readonly DependencyUser[] {
+function drawnUsers(rows: readonly PageDependency[], { review: { services } }: PageContext): readonly DependencyUser[] {
   return rows.flatMap(({ users = [] }) => users).filter(({ service }) => isDrawn(service, services));
 }
 
@@ -85,7 +85,7 @@ function figure(given: readonly PageDependency[], context: PageContext): Html {
       return [...styles].map((style) => h('path', { class: style, 'data-from': from, 'data-to': to, d }));
     }),
   );
-  const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services ?? [])));
+  const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services)));
   return h(
     'div',
     { class: 'map' },
@@ -108,7 +108,7 @@ function callerText(names: Caller, services: readonly Service[]): Child {
 }
 
 function tableRow(row: PageDependency, index: number, context: PageContext): Html {
-  const { services = [] } = context.review;
+  const { services } = context.review;
   const { name, at, timeout, retries, lacksTimeout, users = [] } = row;
   const entryPoints = users.flatMap(({ service, entryPoints: indexes = [] }) => {
     const all = services.find((one) => one.name === service)?.entryPoints ?? [];

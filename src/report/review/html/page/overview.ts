@@ -29,7 +29,7 @@ const NO_PROOF = 'Nothing here proves that a guideline is met.';
 
 export function overview(context: PageContext): Html {
   const { review, form } = context;
-  const agenda = (review.pageAgenda ?? []).map((entry) => agendaItem(entry, context));
+  const agenda = review.pageAgenda.map((entry) => agendaItem(entry, context));
   return h(
     'section',
     { id: 'opening' },

@@ -67,8 +67,8 @@ function guidelineSection({ guideline, problems, questions, risks }: Chapter, co
   const { number, title, question } = guideline;
   const isDecided = review.pageHides?.generalQuestions.includes(number) ?? false;
   const general = isDecided ? [] : questions.filter(({ places }) => places.length === 0);
-  const notes = isDecided ? [] : (review.pageNotes ?? []).filter((note) => note.guideline === number);
-  const tables = (review.pageTables ?? []).filter((table) => table.guideline === number);
+  const notes = isDecided ? [] : review.pageNotes.filter((note) => note.guideline === number);
+  const tables = review.pageTables.filter((table) => table.guideline === number);
   const side = [
     h('p', {}, question),
     form.rating(guideline),

@@ -4,7 +4,7 @@ import type { Answer, Review, ReviewedAnswer, ReviewerRisk } from '../model/revi
 import { shortId } from '../model/short-id.ts';
 
 export function storedReviewerRisks(review: Review): readonly ReviewerRisk[] {
-  const { reviewerRisks, systemRisks = [], guidelines, answers = [], hotspotAnswers = [] } = review;
+  const { reviewerRisks, systemRisks, guidelines, answers = [], hotspotAnswers = [] } = review;
   const listsThem = reviewerRisks !== undefined || systemRisks.some(({ rank }) => rank !== undefined);
   if (listsThem) return reviewerRisks ?? [];
 
