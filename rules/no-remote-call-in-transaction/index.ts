@@ -131,7 +131,6 @@ function breaksAt({ what, opened, unused = false, takesLock = false }: Transacti
   return breaks(location, delivers !== undefined ? 'sends' : unused ? 'unused' : 'waits', data, {
     related: [{ location: opened, message: `${what} opens the transaction` }, ...path, ...beside],
     cause: path.at(-1)?.location,
-    onlyCall: beside.length === 0 ? call.onlyCall : undefined,
     notes:
       delivers === undefined
         ? [...(onlyReads ? [] : [retryNotes.receiver]), ...(takesLock && !onlyReads ? [ROW_LOCK] : []), ...(unused ? [UNUSED] : [])]

@@ -1,4 +1,5 @@
 import type { Traits } from '../../rules/shared/core/finding.ts';
+import { SEVERITIES } from './worse.ts';
 
 /** Name of the baseline, in the root of the repository. */
 export const BASELINE_FILE = 'fallacies-baseline.json';
@@ -53,24 +54,19 @@ function mistakeIn(entry: unknown): string | undefined {
   if (entry.traits !== undefined && !areTraits(entry.traits))
     return 'needs "scope", "code" and "target" in its "traits", and every hash there must be a string';
   if (isRecord(entry.traits) && !isOptionalList(entry.traits.writes)) return 'needs a list of strings as "writes" in its "traits"';
+  if (isRecord(entry.traits) && !isOptionalSeverity(entry.traits.severity))
+    return `needs one of ${SEVERITIES.join(', ')} as "severity" in its "traits"`;
   const malformed = ['fingerprint', 'key'].find((name) => !isHash(entry[name]));
   return malformed === undefined ? undefined : `needs a "${malformed}" of 32 hexadecimal digits`;
 }
 
 function areTraits(value: unknown): boolean {
-  return (
-    isRecord(value) &&
-    [
-      value.scope,
-      value.code,
-      value.target,
-      value.reaches ?? '',
-      value.route ?? '',
-      value.loose ?? '',
-      value.endpoint ?? '',
-      value.shape ?? '',
-    ].every((part) => typeof part === 'string')
-  );
+  if (!isRecord(value)) return false;
+  return [value.scope, value.code, value.target, value.route ?? '', value.loose ?? ''].every((part) => typeof part === 'string');
+}
+
+function isOptionalSeverity(value: unknown): boolean {
+  return value === undefined || SEVERITIES.some((severity) => severity === value);
 }
 
 function isOptionalList(value: unknown): boolean {

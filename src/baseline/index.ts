@@ -1,4 +1,7 @@
 export { BASELINE_FILE, formatBaseline, parseBaseline, type BaselineEntry } from './format.ts';
+export { identityOf, MAX_CLEARED, moveKey, siteOf, stemOf, type Identity } from './identity.ts';
 export { baselineKey, significantTokens } from './key.ts';
-export { Baseline, hasNewWrite, matchBaseline, newWriteNote, toEntry, unaccepted, type Matches } from './match.ts';
-export { findingRounds, identityOf, moveKey, MAX_CLEARED, pair, siteOf, stemOf, type Exists, type Identity, type Round } from './pair.ts';
+export { Baseline, matchBaseline, toEntry, unaccepted, worseNote, type Matches } from './match.ts';
+export { pair, type Round } from './pair.ts';
+export { findingRounds, sameCodeRounds, type Exists } from './rounds.ts';
+export { isWorse, movesOtherMoney, SEVERITIES } from './worse.ts';

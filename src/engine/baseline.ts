@@ -1,5 +1,14 @@
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
-import { Baseline, BASELINE_FILE, matchBaseline, newWriteNote, parseBaseline, unaccepted, type Matches } from '../baseline/index.ts';
+import {
+  Baseline,
+  BASELINE_FILE,
+  findingRounds,
+  matchBaseline,
+  parseBaseline,
+  unaccepted,
+  worseNote,
+  type Matches,
+} from '../baseline/index.ts';
 import { existsIn, findOwnFile, type FileSystem, type OwnFile } from '../discover/index.ts';
 import { InputError } from '../base/input-error.ts';
 import { toFindings } from './findings.ts';
@@ -22,8 +31,11 @@ export function baselineAt(root: string, fileSystem?: FileSystem): Baseline | un
 export interface Surroundings {
   readonly root: string;
   readonly fileAt: FileAt;
-  /** The reported judgements of each other file. Called only for a file that has moved, since it may also have been copied. */
-  readonly shownElsewhere: () => readonly (readonly Judgement[])[];
+  /**
+   * The reported judgements of each other file. Called only for a file that has moved, since it may also have been copied.
+   * Undefined if the linter sees only the file and its imports.
+   */
+  readonly shownElsewhere: (() => readonly (readonly Judgement[])[]) | undefined;
 }
 
 /**
@@ -38,13 +50,16 @@ export function withoutBaselined(
 ): ReadonlyMap<Judgement, string | undefined> {
   if (baseline === undefined) return new Map(shown.map((judgement) => [judgement, undefined]));
   const exists = existsIn(around.root);
-  const findings = findingsOf(shown, around.fileAt);
+  const { shownElsewhere } = around;
+  const findings = findingsOf(shown, around.fileAt).map((finding) => (shownElsewhere ? finding : asLeastSevere(finding)));
   const match = (all: readonly Finding[]): Matches =>
-    withMoves(baseline, matchBaseline(baseline, all, exists), all, (path) => (exists(path) ? around.fileAt(path) : undefined));
+    withMoves(baseline, matchBaseline(baseline, all, findingRounds(exists)), all, (path) =>
+      exists(path) ? around.fileAt(path) : undefined,
+    );
   let matches = match(findings);
   const moved = new Set([...matches].filter(([{ location }, { path }]) => location.path !== path).map(([{ rule }]) => rule));
-  if (moved.size > 0) {
-    const others = around.shownElsewhere().flatMap((list) =>
+  if (shownElsewhere && moved.size > 0) {
+    const others = shownElsewhere().flatMap((list) =>
       findingsOf(
         list.filter(({ rule }) => moved.has(rule)),
         around.fileAt,
@@ -61,12 +76,17 @@ export function withoutBaselined(
   );
 }
 
+/** Without its callers, a retry that runs only at start-up would seem to have got more severe. */
+function asLeastSevere(finding: Finding): Finding {
+  return finding.traits ? { ...finding, traits: { ...finding.traits, severity: 'low' } } : finding;
+}
+
 function whyShownAgain(finding: Finding, matches: Matches): string | undefined {
   if (!matches.has(finding)) return undefined;
-  const added = newWriteNote(finding, matches, 'the baseline');
-  return added === undefined
+  const worse = worseNote(finding, matches, 'the baseline');
+  return worse === undefined
     ? 'There are more identical findings here than the baseline accepts. All are shown, as any may be the new one.'
-    : `This accepted finding ${added}.`;
+    : `This accepted finding ${worse}.`;
 }
 
 function findingsOf(shown: readonly Judgement[], fileAt: FileAt): readonly Finding[] {

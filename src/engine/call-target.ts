@@ -27,10 +27,6 @@ const FACTORY = /(?:\.create|\.extend|Client|Pool|Connection|Transport|connect)$
 const SETTING_NAME = /^[A-Z][A-Z\d_]+$/;
 /** A whole segment of a path. After `//` it would be a host. */
 const API_VERSION = /(?<!\/)\/v\d+(?=[/,|)])/g;
-/** The first segment of a relative path: `v1/pay`. */
-const LEADING_VERSION = /(?<=[(,|=])v\d+(?=\/)/g;
-/** `<order>.id` in `/orders/<order>.id`. Right after the host or the version, it would choose the resource. */
-const PATH_VARIABLE = /(?<=[^/]\/[\w-]{2,40}\/)<[\w$]*>(?:\.[\w$]+)*/g;
 /** Values can be cyclic, and can share operands. */
 const MAX_STEPS = 200;
 const MAX_TEXT = 1000;
@@ -46,37 +42,6 @@ export function callTarget(file: SourceFile, call: CallEvent): CallTarget {
 /** The text of the target, the same for `/v1/` and `/v2/`, and for `settings.STOCK_URL` and `process.env.STOCK_URL`. */
 export function looseTarget(file: SourceFile, call: CallEvent): string {
   return new LooseDescriber(file).call(call).replace(API_VERSION, '/v');
-}
-
-/** The loose target, also the same for `v1/pay` and `v2/pay`. Stored hashes keep the two apart. */
-export function endpointOf(file: SourceFile, call: CallEvent): string {
-  return looseTarget(file, call).replace(LEADING_VERSION, 'v');
-}
-
-/** The same for `/pets/${pet.id}` and for the `/pets/${id}` that it becomes in a helper. */
-export function shapeOf(file: SourceFile, call: CallEvent): string {
-  return looseTarget(file, call).replace(PATH_VARIABLE, '<>');
-}
-
-/** Stands for an HTTP method that is not a constant, or may be set outside the call. */
-export const UNKNOWN_METHOD = '<>';
-
-/** The `method` option of a call. Undefined for GET, which is the default. */
-export function methodOptionOf({ facts: { values } }: SourceFile, call: CallEvent): string | undefined {
-  const given = call.arguments.map(({ value: id }) => values[id]);
-  const members = given.flatMap((options) => (options?.kind === 'object' ? options.members : []));
-  const methods = members.flatMap((member) => {
-    if (member.kind !== 'property' || member.key !== 'method') return [];
-    const method = values[member.value];
-    return [method?.kind === 'constant' ? String(method.value).toUpperCase() : UNKNOWN_METHOD];
-  });
-  // `axios(url, init)` or `undici.request(url, init)`, but not `axios.post(url, body)`.
-  const callee = values[call.callee];
-  const namesMethod = callee?.kind === 'member' && callee.property !== 'fetch' && callee.property !== 'request';
-  const options = namesMethod ? undefined : given[1];
-  const isWrittenInCall = options?.kind === 'object' && call.span[0] < options.span[0] && options.span[1] < call.span[1];
-  const mayHideMethod = (options !== undefined && !isWrittenInCall) || members.some(({ kind }) => kind === 'spread');
-  return methods.find((method) => method !== 'GET') ?? (mayHideMethod ? UNKNOWN_METHOD : undefined);
 }
 
 /** `/today` for `api.get('/today')` or `api.get('today')`, which a cache's look-up matches too. Undefined for other calls. */
@@ -95,26 +60,6 @@ export function writeTarget(file: SourceFile, call: CallEvent): string {
   const address = describer.address(call, callee).replace(/<[\w$]*>/g, '<>');
   const names = callee.split('.').slice(address === '' ? -2 : -1);
   return `${names.join('.')}(${address})`;
-}
-
-export interface ClientTarget {
-  readonly factory: string;
-  /** The arguments and options that name its peer. */
-  readonly peers: readonly string[];
-}
-
-/** A client without its other options. Undefined if the call creates none. */
-export function clientTarget(file: SourceFile, call: CallEvent): ClientTarget | undefined {
-  const describer = new Describer(file);
-  const factory = describer.value(call.callee);
-  if (!call.construct && !FACTORY.test(factory)) return undefined;
-  const startsWithOptions = file.facts.values[call.arguments[0]?.value ?? -1]?.kind === 'object';
-  const peers = describer.addressParts(call, factory).flatMap((part, position) => {
-    const option = /^(\w+)=/.exec(part)?.[1];
-    if (option !== undefined) return [part.slice(option.length + 1)];
-    return (position === 0 && !startsWithOptions) || part.includes('://') || ADDRESS_NAME.test(part) ? [part] : [];
-  });
-  return { factory, peers };
 }
 
 class Describer {
@@ -163,12 +108,8 @@ class Describer {
 
   /** The arguments that say where a call goes. */
   address(call: CallEvent, callee: string): string {
-    return this.addressParts(call, callee).join(',');
-  }
-
-  addressParts(call: CallEvent, callee: string): readonly string[] {
     const configures = call.construct || FACTORY.test(callee);
-    return call.arguments.slice(0, 3).flatMap(({ value: id }, position) => {
+    const parts = call.arguments.slice(0, 3).flatMap(({ value: id }, position) => {
       const kind = this.#file.facts.values[id]?.kind;
       if (kind === 'function' || (kind === 'array' && !configures)) return [];
       // In `post(url, { url: avatar }, { baseURL })` the second argument is the payload.
@@ -181,6 +122,7 @@ class Describer {
       const isData = text.startsWith('<') && kind !== 'template' && kind !== 'binary' && !REQUEST.test(callee);
       return configures || isNamed || (position === 0 && !isData) ? [text] : [];
     });
+    return parts.join(',');
   }
 
   #options(id: ValueId, configures: boolean): readonly string[] {

@@ -1,5 +1,6 @@
 import type { Judgement, Severity } from '../../rules/shared/core/finding.ts';
 import { oneForEachCause } from '../../rules/shared/core/one-cause.ts';
+import { SEVERITIES } from '../baseline/index.ts';
 import type { FileSites } from '../link/index.ts';
 import type { ChosenRule } from './choose-rules.ts';
 import { byPlace } from './order.ts';
@@ -13,13 +14,11 @@ export function verdictsOf(sites: FileSites, { rule, options, atLeast, atMost }:
   return rule.judgeSites(sites, options).map((judgement) => clamped(judgement, atLeast, atMost));
 }
 
-const SEVERITIES: readonly Severity[] = ['low', 'medium', 'high', 'critical'];
-
 function clamped(judgement: Judgement, atLeast: Severity = 'low', atMost: Severity = 'critical'): Judgement {
   if (judgement.severity === undefined) return judgement;
   const rank = SEVERITIES.indexOf(judgement.severity);
-  if (rank < SEVERITIES.indexOf(atLeast)) return { ...judgement, severity: atLeast };
-  return rank > SEVERITIES.indexOf(atMost) ? { ...judgement, severity: atMost } : judgement;
+  if (rank < SEVERITIES.indexOf(atLeast)) return { ...judgement, severity: atLeast, ownSeverity: judgement.severity };
+  return rank > SEVERITIES.indexOf(atMost) ? { ...judgement, severity: atMost, ownSeverity: judgement.severity } : judgement;
 }
 
 /**

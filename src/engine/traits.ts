@@ -8,12 +8,12 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, endpointOf, methodOptionOf, shapeOf, UNKNOWN_METHOD, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
 export type FileAt = (path: string) => SourceFile | undefined;
-export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity' | 'onlyCall' | 'messageId'> & Pick<Finding, 'stakes'>;
+export type Reported = Pick<Judgement, 'rule' | 'location' | 'related' | 'severity' | 'ownSeverity'> & Pick<Finding, 'stakes'>;
 
 interface CallSite {
   readonly scope: string;
@@ -42,10 +42,6 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
   );
   const sitesWithTarget = cleared((call) => looseTarget(file, call), siteAt);
   const sitesWithText = cleared((call) => openingOf(file, call), siteAt);
-  const sitesWithEndpoint = cleared(
-    (call) => endpointOf(file, call),
-    (call) => ({ ...siteAt(call), text: endpointOf(file, call) }),
-  );
   return (finding) => {
     const { start, end } = finding.location;
     const tokens = significantTokens(file.text.slice(start.offset, end.offset));
@@ -56,12 +52,9 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
     const head = call ? [] : headOf(tokens);
     const target = hash([...head, ...targets.map(({ text }) => text)]);
     const loose = hash([...head, ...calls.map((one) => looseTarget(file, one))]);
-    const endpoint = hash([...head, ...calls.map((one) => endpointOf(file, one))]);
     const innermost = calls.at(-1);
-    const reaches = call && awaitedBy(file, call, finding, fileAt);
     const clearedIn = innermost ? scopesWithTarget(finding.rule, innermost).filter((other) => other !== scope) : [];
-    const indexes = [sitesWithTarget, sitesWithText, ...(endpoint === loose ? [] : [sitesWithEndpoint])];
-    const sites = innermost ? indexes.flatMap((sitesLike) => sitesLike(finding.rule, innermost)) : [];
+    const sites = innermost ? [sitesWithTarget, sitesWithText].flatMap((sitesLike) => sitesLike(finding.rule, innermost)) : [];
     // Each gets the target that it would have in this finding's loop or `catch`.
     const around = [...head, ...calls.slice(0, -1).map((one) => looseTarget(file, one))];
     const clearedSites = [...new Set(sites.flatMap((site) => siteOf({ ...site, target: hash([...around, site.text]) }) ?? []))].slice(
@@ -74,27 +67,26 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
       target,
       route: routeAt(file, start.offset),
       ...(loose !== target && { loose }),
-      ...(endpoint !== loose && { endpoint }),
-      ...(call && helperTraits(file, call, finding, fileAt)),
-      ...(reaches !== undefined && { reaches }),
       ...(targets.at(-1)?.generic !== false && { generic: true }),
       ...(clearedIn.length > 0 && { clearedIn }),
       ...(clearedSites.length > 0 && { clearedSites }),
-      ...writeTraits(finding, (path) => (path === finding.location.path ? file : fileAt(path))),
+      ...weightOf(finding, (path) => (path === finding.location.path ? file : fileAt(path))),
     };
   };
 }
 
-function writeTraits(finding: Reported, fileAt: FileAt): Pick<Traits, 'writes' | 'money'> {
+/** What may get worse while the finding stays. */
+function weightOf(finding: Reported, fileAt: FileAt): Pick<Traits, 'writes' | 'money' | 'severity'> {
   const writes = writesOf(finding).map(({ location, call: name = '' }) => {
     const file = fileAt(location.path);
     const call = file && callAt(file, location);
     return hash([call ? writeTarget(file, call) : name]);
   });
-  if (writes.length === 0) return gainsWrites(finding.rule) ? { writes } : {};
+  const severity = finding.ownSeverity ?? finding.severity;
   // A lock's finding is critical exactly if it guards money.
-  const money = finding.stakes === 'money' || finding.severity === 'critical';
-  return { writes: writes.sort(), ...(money && { money }) };
+  const money = finding.stakes === 'money' || (writes.length > 0 && severity === 'critical');
+  const listsWrites = writes.length > 0 || gainsWrites(finding.rule);
+  return { ...(listsWrites && { writes: writes.sort() }), ...(money && { money }), ...(severity && { severity }) };
 }
 
 /** The writes that a fault repeats or leaves unguarded. One that is reached on several paths counts once. */
@@ -116,43 +108,6 @@ export function callsOf(file: SourceFile, { location, related }: Reported): read
       own ? own.span[0] < span[0] && span[1] < own.span[1] : scopeAt(file, span[0]) === scopeAt(file, location.start.offset),
     );
   return [own, inner].filter((call) => call !== undefined);
-}
-
-/** For `charge(order)`: its arguments, and the call inside `charge` that the evidence names. Neither has the name `charge`. */
-function awaitedBy(file: SourceFile, call: CallEvent, { related }: Reported, fileAt: FileAt): string | undefined {
-  const name = significantTokens(file.text.slice(...call.calleeSpan)).at(-1) ?? '';
-  const inCallee = related
-    .flatMap(({ location }) => {
-      const other = /\.[cm]?[jt]sx?$/.test(location.path) ? fileAt(location.path) : undefined;
-      const inner = other && callAt(other, location);
-      return other && inner && inner !== call && scopeAt(other, inner.span[0]) === hash([name]) ? [callTarget(other, inner)] : [];
-    })
-    .at(-1);
-  if (inCallee === undefined || inCallee.generic) return undefined;
-  const receiver = significantTokens(file.text.slice(...call.calleeSpan)).slice(0, -1);
-  return hash([inCallee.text, ...receiver, ...significantTokens(file.text.slice(call.calleeSpan[1], call.span[1]))]);
-}
-
-/** What pairs a remote call with the call of a helper into which it has moved, if that helper makes no other. */
-function helperTraits(
-  file: SourceFile,
-  call: CallEvent,
-  { location, onlyCall }: Reported,
-  fileAt: FileAt,
-): Pick<Traits, 'shape' | 'through'> {
-  if (onlyCall === undefined) return {};
-  const other = onlyCall.path === location.path ? file : fileAt(onlyCall.path);
-  const remote = other && callAt(other, onlyCall);
-  if (other === undefined || remote === undefined) return {};
-  const method = methodOptionOf(other, remote);
-  if (method === UNKNOWN_METHOD) return {};
-  const parts = [shapeOf(other, remote), ...(method === undefined ? [] : [method])];
-  const [target, looped] = [hash([callTarget(other, remote).text]), hash([...parts, 'in a loop'])];
-  const shape = onlyCall.inLoop ? looped : hash(parts);
-  if (remote === call) return shape === target ? {} : { shape };
-  // A target shows neither a method nor a loop. A call that loses its loop is no worse.
-  const isPlain = method === undefined && !onlyCall.inLoop;
-  return { through: [...new Set([shape, looped, ...(isPlain ? [target] : [])])] };
 }
 
 /** Makes indexes of the unreported calls of a file. Calls with equal keys are alike, and equal descriptions count once. */
@@ -178,6 +133,12 @@ function clearedCallsIn(
 export function openingOf({ text }: SourceFile, { span }: CallEvent): string {
   const code = text.slice(span[0], Math.min(span[1], span[0] + MAX_OPENING)).replace(/\s+/g, '');
   return code.split(/,|\([{)]|\)/, 1).join('');
+}
+
+/** The same for all sites of a rule in one named function or route. Undefined outside both. */
+export function enclosureOf(file: SourceFile, { rule, location: { start } }: Pick<Reported, 'rule' | 'location'>): string | undefined {
+  const place = scopeAt(file, start.offset) + routeAt(file, start.offset);
+  return place === hash(['']) + hash([]) ? undefined : rule + place;
 }
 
 /** Hashes `get` and `/rates` within `app.get('/rates', () => …)`, whose handler has no name. */

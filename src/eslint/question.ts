@@ -39,7 +39,7 @@ export function answer(question: Question): readonly Report[] {
   const fresh = withoutBaselined(baseline, shown, {
     root,
     fileAt: (other) => local.source(other),
-    shownElsewhere: () => (question.setup.project ? shownInOtherFiles(question) : []),
+    shownElsewhere: question.setup.project ? (): ReturnType<typeof shownInOtherFiles> => shownInOtherFiles(question) : undefined,
   });
   return shown
     .filter((judgement) => suppressions.of(judgement) === undefined)

@@ -118,15 +118,21 @@ describe('an added write', () => {
     write(root, FILE, withSecond(CHARGE));
     await fallacies(root, 'baseline', '--prune', ...RULES);
     expect([await shown(root), await shown(root, ...NEW_SINCE)]).toEqual([[FILE], [FILE]]);
-    expect(lint(root, 'project', FILE)[0].message).toContain('a write was replaced: it now moves money');
+    expect(lint(root, 'project', FILE)[0].message).toContain('it now concerns money, and did not in the baseline');
     await fallacies(root, 'baseline', ...RULES);
     expect(await shown(root)).toEqual([]);
   });
 
-  it('is new in place of the only write of a callback', async () => {
+  it('may replace the only write of a callback', async () => {
     const root = await accepted({ [FILE]: HEAD + declaration('admit', 'retryHelper', [VISIT]) });
     write(root, FILE, HEAD + declaration('admit', 'retryHelper', [TICKET]));
-    expect(await shown(root)).toEqual([FILE]);
+    expect([await shown(root, '--no-baseline'), await shown(root), await shown(root, ...NEW_SINCE)]).toEqual([[FILE], [], []]);
+  });
+
+  it.each(['loop', 'retryHelper'] as const)('is new if it replaces the payment of a %s by another', async (shape) => {
+    const root = await accepted({ [FILE]: HEAD + declaration('admit', shape, [CHARGE]) });
+    write(root, FILE, HEAD + declaration('admit', shape, [CHARGE.replace('charges', 'refunds')]));
+    expect([await shown(root), await shown(root, ...NEW_SINCE)]).toEqual([[FILE], [FILE]]);
   });
 
   it.each(['retryHelper', 'lockHelper'] as const)('is not one that returns from a helper to the callback of a %s', async (shape) => {

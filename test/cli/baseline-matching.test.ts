@@ -49,7 +49,8 @@ describe('a baseline in check and ESLint', () => {
     ['a renamed and edited file', { 'src/billing.js': withField(PAY) }, []],
     ['a copied file', { 'a.js': PAY, 'pay.js': withField(PAY) }, ['a.js:2']],
     ['a copied function', { 'pay.js': RENAMED + withField(PAY) }, ['pay.js:2']],
-    ['another peer', { 'pay.js': OTHER_PEER }, ['pay.js:2']],
+    ['another peer', { 'pay.js': OTHER_PEER }, []],
+    ['another peer in a renamed function', { 'pay.js': RENAMED.replace('billing', 'stock') }, ['pay.js:2']],
     ['another peer in a moved file', { 'pay.ts': OTHER_PEER }, ['pay.ts:2']],
     ['a fix and the same mistake elsewhere', { 'a.js': PAY, 'pay.js': FIXED + RENAMED }, ['a.js:2', 'pay.js:5']],
   ])('after %s', async (_, files, expected) => {
@@ -72,7 +73,7 @@ describe('a baseline in check and ESLint', () => {
     expect(await reported(root, '--changed', 'main')).toEqual(['a.js:2']);
   });
 
-  it('tells peers apart however their address is written', async () => {
+  it('tells peers apart in a renamed function, however their address is written', async () => {
     const calls = [
       'fetch(`${process.env.PEER_URL}/items`, { body: 1 })',
       'fetch(urls.PEER + id, { body: 1 })',
@@ -87,9 +88,10 @@ describe('a baseline in check and ESLint', () => {
     const root = scratch({ '.git/': '', 'a.js': code.replaceAll('PEER', 'billing') });
     await fallacies(root, 'baseline', '--rule', 'require-timeout');
     expect(stored(root)).not.toMatch(/hunter2|billing|load/);
-    write(root, 'a.js', code.replaceAll('PEER', 'billing').replaceAll('body: 1', '$&, cache: "no-store"'));
+    const renamed = code.replace('load', 'read');
+    write(root, 'a.js', renamed.replaceAll('PEER', 'billing').replaceAll('body: 1', '$&, cache: "no-store"'));
     expect(await reported(root, '--rule', 'require-timeout')).toEqual([]);
-    write(root, 'a.js', code.replaceAll('PEER', 'stock'));
+    write(root, 'a.js', renamed.replaceAll('PEER', 'stock'));
     expect(await reported(root, '--rule', 'require-timeout')).toHaveLength(calls.length);
   });
 
@@ -102,7 +104,7 @@ describe('a baseline in check and ESLint', () => {
     write(root, 'pay.js', RENAMED);
     expect(await reported(root)).toEqual([]);
     write(root, 'pay.js', RENAMED.replace('billing', 'stock'));
-    expect(await reported(root)).toEqual(['order.js:4', 'pay.js:2']);
+    expect(await reported(root)).toEqual(['pay.js:2']);
   });
 
   it('refuses damaged traits', async () => {
@@ -114,6 +116,7 @@ describe('a baseline in check and ESLint', () => {
 describe('the site of a finding', () => {
   const RULE = '--rule=require-timeout';
   const FIX = ', { signal: AbortSignal.timeout(5000) }';
+  const IGNORE = '// fallacies-ignore-line require-timeout -- the sidecar ends it';
   const TOP = `import express from 'express'; import { settings, STOCK_URL } from './settings.js'; const app = express();`;
   const source = (lines: string[]) => ({
     'a.js': [TOP, ...lines].join('\n'),
@@ -138,12 +141,14 @@ describe('the site of a finding', () => {
     ['the next API version', ...edit(V1, V2), []],
     ['a setting from another object', ...edit(ENV, '${settings.STOCK_URL}/levels'), []],
     ['an imported setting', ...edit(ENV, '${STOCK_URL}/levels'), []],
-    ['another setting', ...edit(ENV, '${settings.BANK_URL}/levels'), [3]],
-    ['the base URL of another peer', ...edit('${settings.stock.BASE_URL}/levels', '${settings.bank.BASE_URL}/levels'), [3]],
-    ['another host', ...edit(V1, V2.replace('//a', '//b')), [3]],
-    ['another path', ...edit(V1, V2.replace('today', 'history')), [3]],
-    ['a host like a version', ...edit('https://v1/today', 'https://v2/today'), [3]],
-    ['a host like a setting', ...edit('https://a.ACME/today', 'https://b.ACME/today'), [3]],
+    ['another setting', ...edit(ENV, '${settings.BANK_URL}/levels'), []],
+    ['another host', ...edit(V1, V2.replace('//a', '//b')), []],
+    ['another path', ...edit(V1, V2.replace('today', 'history')), []],
+    ['another host in a route', [route('a')], [route('a', 'b')], []],
+    ['the next API version beside a sound call', inOne(call(V1), call(ENV, FIX)), inOne(call(V2), call(ENV, FIX)), []],
+    ['a fix and a call to another host', inOne(call(V1)), inOne(call(V1, FIX), call(ENV)), [4]],
+    ['a fix that cannot be seen, and a call to another host', inOne(call(V1)), inOne(call(V1, ', globalThis.init'), call(ENV)), [4]],
+    ['an ignore comment and a call to another host', inOne(call(V1)), inOne(`${call(V1)} ${IGNORE}`, call(ENV)), [4]],
     ['the next version beside the old', inOne(call(V1)), inOne(call(V2), call(V1)), [3]],
     ['the next version beside a fix', inOne(call(V1)), inOne(call(V2), call(V1, FIX)), [3]],
     ['another version beside a fix that moved on', inOne(call(V1)), inOne(call(V2.replace('v2', 'v3')), call(V2, FIX)), [3]],
@@ -170,6 +175,18 @@ describe('the site of a finding', () => {
     expect(await reported(root, RULE)).toEqual([]);
   });
 
+  it.each<[string, string, string, number]>([
+    ['a setting from another object', ENV, '${settings.STOCK_URL}/levels', 0],
+    ['another setting', ENV, '${settings.BANK_URL}/levels', 1],
+    ['the base URL of another peer', '${settings.stock.BASE_URL}/levels', '${settings.bank.BASE_URL}/levels', 1],
+    ['a host like a version', 'https://v1/today', 'https://v2/today', 1],
+    ['a host like a setting', 'https://a.ACME/today', 'https://b.ACME/today', 1],
+  ])('is known to a baseline only by its address, outside any function or route: %s', async (_, from, to, added) => {
+    const root = await accepted([call(from)]);
+    write(root, 'a.js', source([call(to)])['a.js']);
+    expect(await reported(root, RULE)).toHaveLength(added);
+  });
+
   it('tells a fixed route from a new one in review --since', async () => {
     const { stdout } = await fallacies(await accepted([route('a')]), 'review', '--format', 'json');
     expect(await since(stdout, source([route('a', 'a', FIX), route('b')]))).toEqual([1, 1]);
@@ -185,14 +202,14 @@ describe('the site of a finding', () => {
     expect([violations('findings', report), violations('review', review), violations('baseline', JSON.parse(stored(root)))].flat()).toEqual(
       [],
     );
-    expect(stored(root)).not.toContain('cleared');
+    expect(stored(root)).not.toMatch(/cleared|nonePasses/);
   });
 
   it('plays no part for an entry without a route', async () => {
     const root = await accepted([route('a'), ...inOne(call(V1))]);
     write(root, FILE, stored(root).replace(/,\s*"(?:route|loose)": "\w+"/g, ''));
     write(root, 'a.js', source([route('a', 'a', FIX), route('b'), ...inOne(call(V2))])['a.js']);
-    expect(await reported(root, RULE)).toEqual(['a.js:5']);
+    expect(await reported(root, RULE)).toEqual([]);
   });
 });
 
@@ -227,7 +244,8 @@ describe('review --since', () => {
   it('pairs findings as the baseline does', async () => {
     const { stdout } = await fallacies(repository({ 'pay.js': PAY }), 'review', '--format', 'json');
     expect(await since(stdout, { 'pay.ts': `\n${withField(RENAMED)}` })).toEqual([0, 0]);
-    expect(await since(stdout, { 'pay.js': OTHER_PEER })).toEqual([1, 1]);
+    expect(await since(stdout, { 'pay.js': OTHER_PEER })).toEqual([0, 0]);
+    expect(await since(stdout, { 'pay.js': RENAMED.replace('billing', 'stock') })).toEqual([1, 1]);
   });
 
   it('pairs a report without traits by position', async () => {

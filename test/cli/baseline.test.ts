@@ -115,13 +115,14 @@ describe('check with a baseline', () => {
 describe('--prune', () => {
   it('removes what is fixed or deleted, and adds nothing', async () => {
     const root = await baselined({ 'a.ts': fetching('same', 'same'), 'b.ts': fetching('b') });
-    write(root, 'a.ts', fetching('same', 'new'));
+    write(root, 'a.ts', fetching('same'));
+    write(root, 'c.ts', fetching('new'));
     rmSync(path.join(root, 'b.ts'));
     expect((await fallacies(root, 'check')).stderr).toContain(
       '2 entries match no finding; run `npx --no-install fallacies baseline --prune`',
     );
     expect((await fallacies(root, 'baseline', '--prune')).stdout).toBe(`${FILE}: 1 accepted (0 added, 2 removed); 1 new, not added\n`);
-    expect(await reported(root)).toEqual(['a.ts:3']);
+    expect(await reported(root)).toEqual(['c.ts:2']);
   });
 
   it.each(['a.ts', '--rule=require-jitter', '--context=test'])('keeps what a run with %s does not judge', async (argument) => {

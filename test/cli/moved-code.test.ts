@@ -28,6 +28,8 @@ describe('check --new-since, in each mode', () => {
     ['a move with edits', REST, FAULTY.replace('rates()', 'today()').replace("')", "', { method: 'GET' })"), []],
     ['a move to another peer', REST, FAULTY.replace('rates.example', 'other.example'), ['b.ts:1']],
     ['a move and a copy', REST, FAULTY + FAULTY.replace('rates()', 'again()'), ['b.ts:2']],
+    ['a move, and a renamed copy above it', REST, FAULTY.replace('rates()', 'again()') + FAULTY, ['b.ts:1']],
+    ['a copy of what was fixed and readdressed', FIXED.replace('today', 'now'), FAULTY, ['b.ts:1']],
     ['a copy', FAULTY, FAULTY, ['b.ts:1']],
     ['a copy of what was fixed', FIXED, FAULTY, ['b.ts:1']],
     ['a copy of what was fixed and renamed', FIXED.replace('rates()', 'today()'), FAULTY, ['b.ts:1']],
@@ -59,7 +61,7 @@ describe('check --new-since', () => {
     ["{ host: 'cache', ...settings.base }", "{ host: 'cache', ...settings.tls }", 0],
     ["'redis://cache'", "'redis://cache', settings.tls", 0],
     ['settings.base', '{ ...settings.base, keepAlive: 1 }', 0],
-    ["{ host: 'cache', port: 1 }", "{ host: 'other', port: 1 }", 1],
+    ["{ host: 'cache', port: 1 }", "{ host: 'other', port: 1 }", 0],
   ])('compares the client options %s and %s', async (before, after, count) => {
     const root = edited(client(before), { 'a.ts': client(after) });
     expect(await reported(root)).toHaveLength(1);

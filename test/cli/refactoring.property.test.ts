@@ -47,7 +47,8 @@ async function edited(cases: readonly Case[], flags: readonly string[]): Promise
 }
 
 const foldersOf = (paths: readonly string[]): readonly string[] => paths.map((file) => file.split('/')[1] ?? '').sort();
-const expected = (cases: readonly Case[]): readonly string[] => cases.flatMap(({ name, added }) => Array<string>(added).fill(name)).sort();
+const expected = (cases: readonly Case[], hasDiff = true): readonly string[] =>
+  cases.flatMap(({ name, added, withoutDiff = added }) => Array<string>(hasDiff ? added : withoutDiff).fill(name)).sort();
 
 describe('a refactoring makes nothing new, and hides no new fault', () => {
   const cases = casesOf(REFACTORINGS);
@@ -61,10 +62,10 @@ describe('a refactoring makes nothing new, and hides no new fault', () => {
     expect(violations('findings', all)).toEqual([]);
     expect(new Set(await shown(root, '--no-baseline'))).toEqual(new Set(cases.map(({ name }) => name)));
     for (const gate of [[], SINCE, ['--staged'], ['--staged-only', ...SINCE]])
-      expect(await shown(root, ...gate), gate.join(' ')).toEqual(expected(cases));
+      expect(await shown(root, ...gate), gate.join(' ')).toEqual(expected(cases, gate.includes('--new-since')));
     await fallacies(root, 'baseline', '--prune', ...rules);
     expect(violations('baseline', JSON.parse(readFileSync(path.join(root, 'fallacies-baseline.json'), 'utf8')))).toEqual([]);
-    expect(await shown(root)).toEqual(expected(cases));
+    expect(await shown(root)).toEqual(expected(cases, false));
   });
 
   it('in ESLint', async () => {

@@ -5,6 +5,7 @@ import { Linter } from 'eslint';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import plugin from '../../src/eslint/index.ts';
+import { write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
@@ -40,6 +41,14 @@ async function outcome(files: Files): Promise<string> {
 }
 
 describe('a fault in code that nothing uses', () => {
+  it('stays accepted when it gets its first caller, although it is then high', async () => {
+    const root = service();
+    await fallacies(root, 'baseline');
+    write(root, 'src/main.ts', `${MAIN.replace('base }', 'base, loadRates }')}await loadRates();\n`);
+    expect((await checkJson(root, '--no-baseline')).findings).toMatchObject([{ severity: 'high' }]);
+    expect((await checkJson(root)).findings).toEqual([]);
+  });
+
   it('fails the run as a medium finding, which says that a framework may call it', async () => {
     const root = service();
     const report = await checkJson(root, '--show', 'hotspots');

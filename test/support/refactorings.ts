@@ -8,8 +8,13 @@ export interface Names {
   readonly padding: string;
 }
 
-/** `added` counts the findings or hotspots that must be new. */
-export type Edit = (names: Names) => { readonly before: Files; readonly after: Files; readonly added: number };
+/** `added` counts the findings or hotspots that must be new. `withoutDiff` replaces it for a baseline, where that cannot tell. */
+export type Edit = (names: Names) => {
+  readonly before: Files;
+  readonly after: Files;
+  readonly added: number;
+  readonly withoutDiff?: number;
+};
 
 export const DEPENDENCIES = { axios: '^1.7.0', express: '^4.19.0', knex: '^3.1.0', pg: '^8.11.0' };
 
@@ -42,7 +47,63 @@ const versioned =
   (added: number, ...calls: readonly string[]): Edit =>
   (names) => ({ before: posting(names, "'v1/pay', {"), after: posting(names, ...calls), added });
 
+const get = (url: string, options = ''): string => `  await fetch('${url}'${options});\n`;
+const inFunction = (name: string, ...lines: readonly string[]): string => `export async function ${name}() {\n${lines.join('')}}\n`;
+/** A request to the same machine is a low finding if a route waits for it. */
+const LOCAL = 'http://localhost:4000';
+const routed = ({ fn }: Names, url: string): Files => ({
+  'a.js': `import express from 'express';\n${inFunction(fn, get(url))}express().get('/${fn}', async (req, res) => res.json(await ${fn}()));\n`,
+});
+
+/** An edit of the only call of a function. `other` is another peer. */
+const replaced =
+  (added: number, lines: (own: string, other: string) => readonly string[]): Edit =>
+  (names) => ({
+    before: { 'a.js': names.padding + inFunction(names.fn, get(names.url)) },
+    after: { 'a.js': `import axios from 'axios';\n${inFunction(names.fn, ...lines(names.url, elsewhere(names).url))}` },
+    added,
+  });
+
+/** A file that is renamed, while its call gets another host. */
+const renamedFile =
+  (added: number, ...more: readonly string[]): Edit =>
+  (names) => {
+    const text = (url: string, ...rest: readonly string[]): string =>
+      `export const ${names.fn}Size = 3;\nexport const ${names.fn}Limit = 9;\n${inFunction(names.fn, get(url), ...rest)}`;
+    const after = { 'lib/b.js': text(elsewhere(names).url, ...more.map((path) => get(names.url + path))) };
+    return { before: { 'a.js': text(names.url) }, after, added, withoutDiff: added + 1 };
+  };
+
+const CARRIED: Readonly<Record<string, Edit>> = {
+  host: replaced(0, (_, other) => [get(other)]),
+  'host and a second call': replaced(1, (own, other) => [get(other), get(`${own}/more`)]),
+  client: replaced(0, (own) => [`  await axios.get('${own}');\n`]),
+  'client and a second call': replaced(1, (own, other) => [`  await axios.get('${own}');\n`, get(other)]),
+  'host that is less severe': (names) => ({ before: routed(names, names.url), after: routed(names, `${LOCAL}/${names.fn}`), added: 0 }),
+  'fix and another host': replaced(1, (own, other) => [get(own, LIMIT), get(other)]),
+  'fix with a new path, and another host': replaced(1, (own, other) => [get(`${own}/v2`, LIMIT), get(other)]),
+  'host in a renamed file': renamedFile(0),
+  'host and a second call in a renamed file': renamedFile(1, '/more'),
+  'host in a renamed function': (names) => ({
+    before: { 'a.js': loader(names) },
+    after: { 'a.js': loader(elsewhere(renamed(names))) },
+    added: 0,
+    withoutDiff: 1,
+  }),
+  'call deleted, and another added elsewhere in the file': (names) => {
+    const text = (first: string, second: string): string => inFunction(names.fn, first) + REST + inFunction(`${names.fn}Again`, second);
+    return { before: { 'a.js': text(get(names.url), '') }, after: { 'a.js': text('', get(elsewhere(names).url)) }, added: 1 };
+  },
+  'file deleted, and an unrelated one added': (names) => ({
+    before: { 'route.js': loader({ ...names, padding: '' }) },
+    after: { 'other/route.js': loader(elsewhere(renamed(names))) },
+    added: 1,
+  }),
+  'host that is more severe': (names) => ({ before: routed(names, `${LOCAL}/${names.fn}`), after: routed(names, names.url), added: 1 }),
+};
+
 export const REFACTORINGS: Readonly<Record<string, Edit>> = {
+  ...CARRIED,
   move: moved(0, (names) => ({ 'a.js': REST, 'b.js': loader(names) })),
   'move of a call that names no peer': (names) => {
     const code = `export const ${names.fn} = async (url) => await fetch(url);\n`;
@@ -59,13 +120,7 @@ export const REFACTORINGS: Readonly<Record<string, Edit>> = {
     'a.js': `import { tell } from './b.js';\n${HEAD}${transaction(names, TELL)}`,
     'b.js': helper(names),
   })),
-  'helper for another peer': extracted(1, (names) => ({ 'a.js': HEAD + helper(elsewhere(names)) + transaction(names, TELL) })),
-  'helper with an added call': extracted(1, (names) => ({
-    'a.js': HEAD + helper(names).replace(' }\n', ` ${request(elsewhere(names), 'id')} }\n`) + transaction(names, TELL),
-  })),
-  'helper that makes the call twice': extracted(1, (names) => ({
-    'a.js': `${HEAD}${helper(names)}async function both() { await tell(1); await tell(2); }\n${transaction(names, 'await both();')}`,
-  })),
+  'helper for another peer': extracted(0, (names) => ({ 'a.js': HEAD + helper(elsewhere(names)) + transaction(names, TELL) })),
   'helper beside the call': extracted(1, (names) => ({
     'a.js': HEAD + helper(names) + transaction(names, request(names, 'order.id') + TELL),
   })),
@@ -73,7 +128,7 @@ export const REFACTORINGS: Readonly<Record<string, Edit>> = {
     'a.js': HEAD + helper(names) + transaction(renamed(names), TELL) + transaction(names, TELL),
   })),
   'helper in another transaction only': extracted(1, (names) => ({
-    'a.js': HEAD + helper(names) + transaction(renamed(names), TELL) + transaction(names, ''),
+    'a.js': helper(names) + transaction(renamed(names), TELL) + HEAD + transaction(names, ''),
   })),
 
   version: versioned(0, "'v2/pay', {"),
@@ -81,9 +136,9 @@ export const REFACTORINGS: Readonly<Record<string, Edit>> = {
     const using = (name: string): Files => ({
       'a.js': `export const ${fn} = async (users, payouts) => await fetch(\`${url}/api/\${${name}}\`);`,
     });
-    return { before: using('users'), after: using('payouts'), added: 1 };
+    return { before: using('users'), after: using('payouts'), added: 0 };
   },
-  'version and path': versioned(1, "'v2/refund', {"),
+  'version and path': versioned(0, "'v2/refund', {"),
   'version beside the old one': versioned(1, "'v2/pay', {", "'v1/pay', {"),
   'version beside the fixed one': versioned(1, "'v1/pay', { timeout: 900,", "'v2/pay', {"),
 };

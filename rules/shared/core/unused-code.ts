@@ -21,6 +21,7 @@ const NOT_USED_YET = 'No use of this code was found, but a framework or plug-in 
 export function notUsedYet(judgement: Judgement): Judgement {
   const { message, notes = [], tags = [] } = wordsOf(judgement);
   return {
+    ...(judgement.severity && { ownSeverity: judgement.severity }),
     ...judgement,
     severity: judgement.severity === 'low' ? 'low' : 'medium',
     message: `${message} ${NOT_USED_YET}`,

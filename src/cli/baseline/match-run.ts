@@ -1,6 +1,6 @@
 /** Matches a baseline against a run that may cover only part of the repository. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { matchBaseline, moveKey, type Baseline, type Matches } from '../../baseline/index.ts';
+import { findingRounds, matchBaseline, moveKey, type Baseline, type Matches } from '../../baseline/index.ts';
 import { existsIn, type FileSystem } from '../../discover/index.ts';
 import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
@@ -32,8 +32,8 @@ export interface Run {
 }
 
 /** Pairs the findings of a run with entries, without reading a source. */
-export function matchRun(baseline: Baseline, run: Run): Matches {
-  return matchBaseline(baseline, inOrder(run), existsIn(run.analysis.root, run.analysis.fileSystem));
+export function matchRun(baseline: Baseline, run: Run, roundsOf = findingRounds): Matches {
+  return matchBaseline(baseline, inOrder(run), roundsOf(existsIn(run.analysis.root, run.analysis.fileSystem)));
 }
 
 /** Also follows code out of a file that remains. A partial run needs `analyseAll`, or it would take a copy for the code that moved. */
@@ -46,7 +46,7 @@ export async function matchRunWithMoves(baseline: Baseline, run: Run, analyseAll
   const findings = inOrder(run).filter((finding) => !matches.has(finding) && free.has(moveKey(finding) ?? ''));
   if (findings.length === 0) return matches;
   // These load the compiler, which a cached run otherwise does without.
-  const { parserOf } = await import('../../engine/follow-edits.ts');
+  const { parserOf } = await import('../../engine/parser-of.ts');
   const { withMoves } = await import('../../engine/follow-moves.ts');
   const read = sourceReader(root, run.buffers, fileSystem);
   const fileAt = parserOf((path) => (exists(path) ? read(path) : undefined));

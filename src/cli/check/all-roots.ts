@@ -6,7 +6,8 @@ import { exitCodeOf, warnIfIncomplete } from '../completeness.ts';
 import type { ExitCode } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
-import { runCheck, type CheckOptions } from './run-check.ts';
+import type { CheckOptions } from './check-options.ts';
+import { runCheck } from './run-check.ts';
 
 /** The formats in which several reports can follow each other. */
 const FORMATS: readonly CheckOptions['format'][] = ['terminal', 'compact', 'github'];

@@ -1,21 +1,17 @@
 /** Compares the lines of a file with those of an earlier commit. */
-import { diffArrays } from 'diff';
 import type { ChangedLine } from '../../../rules/shared/core/finding.ts';
+import { changesBetween, linesOf } from '../../engine/hunks.ts';
 import type { Location } from '../../link/program-facts.ts';
 
 /** For each line of the current text, counted from 0, its number in the earlier text. Undefined for a line that was added or edited. */
 export type EarlierLines = readonly (number | undefined)[];
 
-const LINE_BREAK = /\r\n|[\n\r\u2028\u2029]/;
-/** The time of a comparison grows with the square of this. */
-const MAX_EDITED_LINES = 3000;
-
 /** Undefined if the texts differ too much to compare. A new file has no text `before`. */
 export function earlierLines(before: string | undefined, now: string): EarlierLines | undefined {
-  const lines = now.split(LINE_BREAK);
+  const lines = linesOf(now);
   if (before === undefined) return lines.map((): undefined => undefined);
   let earlier = 0;
-  return diffArrays(before.split(LINE_BREAK), lines, { maxEditLength: MAX_EDITED_LINES })?.flatMap(({ added, removed, value }) => {
+  return changesBetween(linesOf(before), lines)?.flatMap(({ added, removed, value }) => {
     const numbers = value.map((): number | undefined => (added ? undefined : (earlier += 1)));
     return removed ? [] : numbers;
   });

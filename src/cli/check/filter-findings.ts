@@ -1,10 +1,11 @@
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { renumbered } from '../../../rules/shared/harm/ranking.ts';
-import { BASELINE_FILE, newWriteNote, unaccepted as withoutMatched, type Baseline, type Matches } from '../../baseline/index.ts';
+import { BASELINE_FILE, worseNote, unaccepted as withoutMatched, type Baseline, type Matches } from '../../baseline/index.ts';
 import type { Analysis } from '../../engine/result.ts';
-import type { Summary } from '../../report/index.ts';
+import type { CarriedFinding, Summary } from '../../report/index.ts';
 import { matchRunWithMoves, type Run } from '../baseline/match-run.ts';
 import { staleEntries } from '../baseline/stale-entries.ts';
+import { isCall } from './new-calls.ts';
 import { newSinceNotes, type Paired } from './new-since.ts';
 import { undecidedNotes } from './undecided-in-base.ts';
 
@@ -14,6 +15,8 @@ export interface Filters {
   readonly preexisting?: Paired | undefined;
   /** Findings that are left out without being counted. */
   readonly redundant?: ReadonlySet<Finding> | undefined;
+  /** Gives the fingerprints of the baseline's entries that accept nothing. */
+  readonly findSpent?: () => Promise<ReadonlySet<string>>;
   readonly isChanged: ((path: string) => boolean) | undefined;
   /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
   readonly stagedOnly?: boolean;
@@ -26,6 +29,9 @@ export interface Filters {
 export interface Filtered {
   readonly analysis: Analysis;
   readonly leftOut: Pick<Summary, 'baselined' | 'preexisting' | 'unchanged'>;
+  readonly carriedOver: readonly CarriedFinding[];
+  /** The fingerprints of the findings whose entry accepts nothing. */
+  readonly spent: ReadonlySet<string>;
 }
 
 /** Leaves out, and counts, the findings that the baseline accepts, that the merge base has, or that involve no changed file. */
@@ -39,7 +45,9 @@ export async function filterFindings(
   const matches = baseline && (await matchRunWithMoves(baseline, { analysis, allPaths, buffers, isChanged }, analyseAll));
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const all = analysis.findings.filter((finding) => !redundant?.has(finding));
-  const unaccepted = matches ? withoutMatched(all, matches) : all;
+  const spent = await withSpentEntries(all, matches, filters);
+  const accepting = matches && new Map([...matches].filter(([finding]) => !spent.includes(finding)));
+  const unaccepted = accepting ? withoutMatched(all, accepting) : all;
   const old = preexisting?.matches;
   const unpaired = old ? withoutMatched(unaccepted, old) : unaccepted;
   const wasUndecided = (finding: Finding): boolean => preexisting?.undecided.has(finding) === true;
@@ -49,8 +57,10 @@ export async function filterFindings(
   const judgements = isChanged
     ? analysis.judgements.filter((judgement) => judgement.verdict !== 'unknown' || filesOf(judgement).some(isChanged))
     : analysis.judgements;
-  const notes = [...analysis.notes, ...(explain?.() ?? []), ...(matches ? baselineNotes(matches, stale, findings, launcher) : [])];
+  const notes = [...analysis.notes, ...(explain?.() ?? []), ...(accepting ? baselineNotes(accepting, stale, findings, launcher) : [])];
   if (preexisting) notes.push(...newSinceNotes(preexisting, findings), ...undecidedNotes(unpaired.filter(wasUndecided)));
+  const carriedOver = preexisting ? carriedOverOf(preexisting, analysis.findings, findings) : [];
+  notes.push(...carriedOver.map(carriedNote), ...spent.filter((finding) => findings.includes(finding)).map(spentNote));
   return {
     analysis: { ...analysis, findings: renumbered(findings), judgements, notes },
     leftOut: {
@@ -58,7 +68,39 @@ export async function filterFindings(
       ...(old && { preexisting: unaccepted.length - added.length }),
       ...(isChanged && { unchanged: added.length - findings.length }),
     },
+    carriedOver,
+    spent: new Set(spent.map(({ fingerprint }) => fingerprint)),
   };
+}
+
+/** The findings that the merge base lacks, and whose entry matched nothing there. Its baseline is read only if there may be one. */
+async function withSpentEntries(
+  findings: readonly Finding[],
+  matches: Matches | undefined,
+  { preexisting, findSpent }: Filters,
+): Promise<readonly Finding[]> {
+  const added = findings.filter((finding) => matches?.has(finding) === true && preexisting?.matches.has(finding) === false);
+  const spent = added.length === 0 ? undefined : await findSpent?.();
+  return added.filter((finding) => spent?.has(matches?.get(finding)?.fingerprint ?? ''));
+}
+
+function spentNote({ rule, location: { path, start } }: Finding): string {
+  return `${path}:${start.line}: the baseline's entry for this ${rule} finding matched nothing in the merge base, so it accepts nothing`;
+}
+
+/** The run's findings that pass because they took the place of another. An old call on a client is never a finding of its own. */
+function carriedOverOf({ carried }: Paired, all: readonly Finding[], reported: readonly Finding[]): readonly CarriedFinding[] {
+  const placeOf = ({ location: { path, start } }: Finding): CarriedFinding['at'] => ({ path, line: start.line, column: start.column });
+  return all.flatMap((finding) => {
+    const earlier = carried.get(finding);
+    if (earlier === undefined || isCall(finding) || reported.includes(finding)) return [];
+    const { rule, severity, fingerprint } = finding;
+    return { rule, severity, fingerprint, at: placeOf(finding), from: placeOf(earlier) };
+  });
+}
+
+function carriedNote({ rule, at, from }: CarriedFinding): string {
+  return `${at.path}:${at.line}: this ${rule} finding is carried over from ${from.path}:${from.line} in the merge base`;
 }
 
 /** A client's finding involves every file that relies on it, although it lists only the first calls. */
@@ -81,10 +123,10 @@ function baselineNotes(matches: Matches, stale: number, reported: readonly Findi
   const notes = new Set(
     grown.map((finding) => {
       const { rule, location } = finding;
-      const added = newWriteNote(finding, matches, 'the baseline');
-      return added === undefined
+      const worse = worseNote(finding, matches, 'the baseline');
+      return worse === undefined
         ? `${location.path}: more identical ${rule} findings than the baseline accepts; all are shown, as any may be the new one`
-        : `${location.path}:${location.start.line}: this accepted ${rule} finding ${added}`;
+        : `${location.path}:${location.start.line}: this accepted ${rule} finding ${worse}`;
     }),
   );
   if (stale > 0) {

@@ -7,7 +7,7 @@ import { reviewDate } from '../review/review-date.ts';
 import type { Filters } from './filter-findings.ts';
 import type { SourcedAnalysis } from './snapshot-engine.ts';
 
-type HotspotLister = (analysis: Analysis, filters: Filters) => readonly ReviewedHotspot[];
+export type HotspotLister = (analysis: Analysis, filters: Filters) => readonly ReviewedHotspot[];
 
 /** Reads the answers, so that a mistake in them fails before the analysis. The result lists the hotspots that still need work. */
 export async function hotspotLister(root: string, io: Io, fileSystem?: FileSystem): Promise<HotspotLister> {

@@ -1,6 +1,6 @@
 /** `--new-since`: the findings of the merge base serve as a baseline. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { Baseline, newWriteNote, toEntry, type Matches } from '../../baseline/index.ts';
+import { Baseline, worseNote, toEntry, type Matches } from '../../baseline/index.ts';
 import { Recorder } from '../../cache/index.ts';
 import { createFileHost, type FileSystem } from '../../discover/index.ts';
 import { openRepository } from '../../engine/repository.ts';
@@ -28,6 +28,7 @@ export interface AnalysedBase {
 /** What the merge base has. */
 export interface Preexisting {
   readonly baseline: Baseline;
+  /** Those that hold code which a current finding may come from. */
   readonly bases: readonly AnalysedBase[];
   /** Files that could not be read or parsed there. */
   readonly damaged: ReadonlySet<string>;
@@ -36,6 +37,8 @@ export interface Preexisting {
 /** The current findings and hotspots that have a partner in the merge base. */
 export interface Paired extends Pick<Preexisting, 'damaged'> {
   readonly matches: Matches;
+  /** The findings whose code the change replaced, with the earlier ones whose place they took. */
+  readonly carried: ReadonlyMap<Finding, Finding>;
   /** Fingerprints. */
   readonly hotspots: ReadonlySet<string>;
   /** Findings without a partner, in untouched code that their rule could not decide there. */
@@ -109,8 +112,8 @@ export function newSinceNotes({ damaged, matches }: Paired, reported: readonly F
           rule,
           location: { path, start },
         } = finding;
-        const added = newWriteNote(finding, matches, 'the merge base');
-        if (added !== undefined) return `${path}:${start.line}: this old ${rule} finding ${added}`;
+        const worse = worseNote(finding, matches, 'the merge base');
+        if (worse !== undefined) return `${path}:${start.line}: this old ${rule} finding ${worse}`;
         if (matches.has(finding)) {
           return `${path}: more identical ${rule} findings than the merge base has; all are shown, as any may be the new one`;
         }

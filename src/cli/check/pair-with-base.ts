@@ -1,52 +1,51 @@
 /** `--new-since`: finds the partners of the current findings and hotspots in the merge base. */
 import type { Finding, Hotspot } from '../../../rules/shared/core/finding.ts';
-import { toEntry } from '../../baseline/index.ts';
+import { sameCodeRounds, toEntry } from '../../baseline/index.ts';
 import { existsIn } from '../../discover/index.ts';
-import type { Version } from '../../engine/follow-edits.ts';
-import type { Reported } from '../../engine/traits.ts';
+import type { Item, Partners, Version } from '../../engine/carry-over.ts';
+import { passes } from '../../engine/passing-sites.ts';
+import type { FileSubset } from '../../engine/request.ts';
+import type { Analysis } from '../../engine/result.ts';
 import { matchRun, type Run } from '../baseline/match-run.ts';
 import type { AnalysedBase, Paired, Preexisting } from './new-since.ts';
 import { sourceReader } from './source-reader.ts';
 import { undecidedIn } from './undecided-in-base.ts';
 
-type Item = Reported & Pick<Finding, 'fingerprint' | 'suppression'>;
-type Pairing<T> = (earlier: Version<T>, current: Version<T>) => Promise<ReadonlyMap<T, T>>;
+type Known = Item & Pick<Finding, 'fingerprint' | 'suppression'>;
 
-/** Pairs as a baseline does, then follows moves and edits. Accepted findings take part, or their partners could hide new ones. */
-export async function pairWithBase({ baseline, bases, damaged }: Preexisting, run: Run): Promise<Paired> {
+interface Comparison extends Run {
+  /** Judges files outside the run. */
+  readonly analyse: (subset: FileSubset) => Promise<Analysis>;
+}
+
+/** Pairs by hashes, and the rest by the diff. Accepted findings take part, or their partners could hide new ones. */
+export async function pairWithBase({ baseline, bases, damaged }: Preexisting, run: Comparison): Promise<Paired> {
   const { analysis } = run;
-  const matches = new Map(matchRun(baseline, run));
-  const current = analysis.hotspots ?? [];
+  const matches = new Map(matchRun(baseline, run, sameCodeRounds));
+  const questions = (analysis.hotspots ?? []).map(asItem);
   const hotspots = new Set(
     bases
       .flatMap((base) => base.analysis.hotspots ?? [])
       .filter(isOpen)
       .map(({ fingerprint }) => fingerprint),
   );
-  const taken = new Set([...matches.values(), ...current].map(({ fingerprint }) => fingerprint));
+  const taken = new Set([...matches.values(), ...questions].map(({ fingerprint }) => fingerprint));
   const unmatched = (): readonly Finding[] => analysis.findings.filter((finding) => isOpen(finding) && !matches.has(finding));
-  const questions = current.map(asItem);
-  const inPlace: Pairing<Item> = async (earlier, now) =>
-    (await import('../../engine/pair-hotspots.ts')).pairHotspots(earlier, now, questions, existsIn(analysis.root, analysis.fileSystem));
+  const carried = new Map<Finding, Finding>();
   for (const base of bases) {
-    for (const [now, before] of await follow(base, base.analysis.findings, run, unmatched(), taken, byEdits))
-      matches.set(now, toEntry(before));
-    const earlier = (base.analysis.hotspots ?? []).map(asItem);
-    for (const pairing of [inPlace, byEdits<Item>]) {
-      const unpaired = questions.filter(({ fingerprint }) => !hotspots.has(fingerprint));
-      for (const [now] of await follow(base, earlier, run, unpaired, taken, pairing)) hotspots.add(now.fingerprint);
+    for (const { earlier, current, isEdited } of await follow(base, base.analysis.findings, run, unmatched(), taken)) {
+      matches.set(current, toEntry(earlier));
+      if (isEdited) carried.set(current, earlier);
     }
+    const unpaired = questions.filter(({ fingerprint }) => !hotspots.has(fingerprint));
+    const asked = (base.analysis.hotspots ?? []).map(asItem);
+    for (const { current } of await follow(base, asked, run, unpaired, taken)) hotspots.add(current.fingerprint);
   }
   const undecided = new Set<Finding>();
   for (const base of bases) {
     for (const finding of await undecidedIn(base, unmatched().filter(isUnchangedIn(base)), analysis)) undecided.add(finding);
   }
-  return { matches, hotspots, undecided, damaged };
-}
-
-/** This loads the compiler, which a cached run otherwise does without. */
-async function byEdits<T extends Item>(earlier: Version<T>, current: Version<T>): Promise<ReadonlyMap<T, T>> {
-  return (await import('../../engine/follow-edits.ts')).followEdits(earlier, current);
+  return { matches, carried, hotspots, undecided, damaged };
 }
 
 function isUnchangedIn({ analysis, changed }: AnalysedBase): (item: Item) => boolean {
@@ -55,33 +54,49 @@ function isUnchangedIn({ analysis, changed }: AnalysedBase): (item: Item) => boo
 }
 
 /** `taken` has the fingerprints of the earlier items that have a partner, and gains the new ones. */
-async function follow<T extends Item>(
+async function follow<T extends Known>(
   base: AnalysedBase,
   earlier: readonly T[],
-  run: Run,
+  run: Comparison,
   current: readonly T[],
   taken: Set<string>,
-  pairing: Pairing<T>,
-): Promise<ReadonlyMap<T, T>> {
+): Promise<readonly Partners<T>[]> {
   const free = earlier.filter((one) => isOpen(one) && !taken.has(one.fingerprint) && base.changed.has(one.location.path));
   const rules = new Set(free.map(({ rule }) => rule));
   const isUnchanged = isUnchangedIn(base);
   const unpaired = current.filter((one) => isOpen(one) && rules.has(one.rule) && !isUnchanged(one));
-  if (unpaired.length === 0) return new Map();
-  const partners = await pairing({ unpaired: free, textOf: textsOf(base) }, { unpaired, textOf: textsOf(run) });
-  for (const { fingerprint } of partners.values()) taken.add(fingerprint);
+  if (unpaired.length === 0) return [];
+  const now = versionOf(run, unpaired);
+  // This loads the compiler, which a cached run otherwise does without.
+  const { carryOver } = await import('../../engine/carry-over.ts');
+  const partners = carryOver(versionOf(base, free), { ...now, passing: [...now.passing, ...(await sitesOutside(run, free))] });
+  for (const partner of partners) taken.add(partner.earlier.fingerprint);
   return partners;
 }
 
-function textsOf({ analysis: { root, fileSystem, warnings }, buffers }: Run): (path: string) => string | undefined {
+/** A partial run must judge the old file, or it would take a copy for a move. Whatever still stands there has not left. */
+async function sitesOutside({ analysis, analyse }: Comparison, earlier: readonly Item[]): Promise<Version<Item>['passing']> {
+  const outside = new Set(analysis.files.filter(({ judged }) => !judged).map(({ path }) => path));
+  const files = [...new Set(earlier.map(({ location }) => location.path))].filter((path) => outside.has(path));
+  if (files.length === 0) return [];
+  const { judgements } = await analyse({ files, hotspotsAnsweredBy: 'these-files', isForPairing: true });
+  return judgements.filter(({ verdict }) => verdict !== 'not-applicable');
+}
+
+function versionOf<T>({ analysis, buffers }: Run, unpaired: readonly T[]): Version<T> {
+  const { root, fileSystem, warnings, judgements, findings } = analysis;
   const read = sourceReader(root, buffers, fileSystem);
   const exists = existsIn(root, fileSystem);
   const damaged = new Set(warnings.filter(({ about }) => about !== 'suppression').map(({ path }) => path));
-  return (path) => (damaged.has(path) ? undefined : (read(path) ?? (exists(path) ? undefined : '')));
+  return {
+    unpaired,
+    passing: [...judgements.filter(passes), ...findings.filter((finding) => !isOpen(finding))],
+    textOf: (path) => (damaged.has(path) ? undefined : (read(path) ?? (exists(path) ? undefined : ''))),
+  };
 }
 
-function asItem({ rule, source, location, fingerprint, suppression }: Hotspot): Item {
-  return { rule: `${rule} ${source}`, location, fingerprint, related: [], ...(suppression && { suppression }) };
+function asItem({ rule, source, location, fingerprint, suppression, stakes }: Hotspot): Known {
+  return { rule: `${rule} ${source}`, location, fingerprint, related: [], ...(suppression && { suppression }), ...(stakes && { stakes }) };
 }
 
 function isOpen({ suppression }: Pick<Finding, 'suppression'>): boolean {

@@ -12,10 +12,9 @@ export function faultyComments({ warnings }: Analysis, { strictSuppressions }: F
   return strictSuppressions ? warnings.filter(({ about }) => about === 'suppression') : [];
 }
 
-/** Whether `--strict-suppressions` fails the run. If so it prints why, even under `--quiet`. */
-export async function failsStrictSuppressions(analysis: Analysis, flags: Flags, io: Io): Promise<boolean> {
+/** Says why `--strict-suppressions` fails the run, even under `--quiet`. */
+export async function warnOfFaultyComments(analysis: Analysis, flags: Flags, io: Io): Promise<void> {
   const problems = faultyComments(analysis, flags);
-  if (problems.length === 0) return false;
+  if (problems.length === 0) return;
   await io.stderr.write(toWarnings(flags.quiet ? problems : [], ['--strict-suppressions fails on the warnings about ignore comments']));
-  return true;
 }

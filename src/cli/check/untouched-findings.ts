@@ -1,6 +1,6 @@
 /** `--new-since`: says why a finding is new although the change leaves its line alone. */
 import type { ChangedLine, Finding, Judgement, Untouched } from '../../../rules/shared/core/finding.ts';
-import { newWriteNote } from '../../baseline/index.ts';
+import { worseNote } from '../../baseline/index.ts';
 import { existsIn } from '../../discover/index.ts';
 import { earlierLines, firstChangeIn, type EarlierLines } from './changed-lines.ts';
 import type { AnalysedBase, Paired } from './new-since.ts';
@@ -61,8 +61,8 @@ function reasonFromPairing({ fingerprint, location }: Finding, { matches, damage
   if (paired === undefined) {
     return damaged.has(location.path) ? 'Its file was not fully analysed at the merge base, so it may not be new.' : undefined;
   }
-  const added = newWriteNote(paired, matches, 'the merge base');
-  return added === undefined ? 'The change adds an identical finding, and either may be the new one.' : `The finding ${added}.`;
+  const worse = worseNote(paired, matches, 'the merge base');
+  return worse === undefined ? 'The change adds an identical finding, and either may be the new one.' : `The finding ${worse}.`;
 }
 
 function reasonFromBase({ rule, location }: Finding, { findings, judgements }: SourcedAnalysis, line: number | undefined): string {

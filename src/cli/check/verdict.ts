@@ -6,8 +6,8 @@ import type { Outcome, WaysOut } from '../../report/index.ts';
 import type { Session } from '../session.ts';
 import { failing, failsStrictInput } from '../threshold.ts';
 import { commandsFor, hasBaselineFile } from '../ways-out.ts';
+import type { CheckOptions } from './check-options.ts';
 import { isCall } from './new-calls.ts';
-import type { CheckOptions } from './run-check.ts';
 import { faultyComments } from './strict-suppressions.ts';
 
 interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'> {
@@ -16,6 +16,8 @@ interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'
   readonly given: readonly string[];
   /** What `--fail-on-empty` fails on. */
   readonly isEmpty: boolean;
+  /** The fingerprints of the findings whose entry accepts nothing, so that the baseline is no way out. */
+  readonly spent: ReadonlySet<string>;
 }
 
 /** Whether a check fails, and how to make it pass. */
@@ -44,19 +46,20 @@ export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): 
 
 function waysOutOf(options: CheckOptions, run: Run, isFiltered: boolean): Outcome['waysOut'] {
   const { baseline, newSince, staged = false, startedIn: cwd = run.io.cwd } = options;
-  const { root, config } = run;
+  const { root, config, spent } = run;
   const commands = commandsFor({ root, cwd, given: typedPaths(options, run), config, options, isFiltered });
   // A team that gates on changes alone has no use for a first baseline.
   const offersBaseline = baseline && (hasBaselineFile(root) || !(isFiltered || staged));
   const isOnlyOfComparison = (finding: Finding): boolean => newSince !== undefined && isCall(finding);
   return (findings) => {
     const reachable = findings.filter((finding) => !isOnlyOfComparison(finding));
+    const canBeAccepted = reachable.length === findings.length && !findings.some(({ fingerprint }) => spent.has(fingerprint));
     return {
       fix: commands.fix({
         safe: reachable.filter(({ suggestion }) => suggestion),
         unsafe: reachable.filter(({ unsafeSuggestion }) => unsafeSuggestion),
       }),
-      baseline: offersBaseline && reachable.length === findings.length ? commands.baseline(findings) : undefined,
+      baseline: offersBaseline && canBeAccepted ? commands.baseline(findings) : undefined,
       needsStaging: staged,
     };
   };

@@ -11,7 +11,8 @@ import { visible } from '../../report/index.ts';
 import { withConfig } from '../config-option.ts';
 import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
-import { runCheck, type CheckOptions } from './run-check.ts';
+import type { CheckOptions } from './check-options.ts';
+import { runCheck } from './run-check.ts';
 
 const POLL_MS = 500;
 const CLEAR_SCREEN = '\u001b[2J\u001b[H';

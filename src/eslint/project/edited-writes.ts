@@ -1,4 +1,4 @@
-/** The writes of a finding in an unsaved text. The baseline counts them, so they must agree with those that `check` sees. */
+/** The writes and severity of a finding in an unsaved text. The baseline compares them, so they must agree with those that `check` sees. */
 import type { Judgement } from '../../../rules/shared/core/finding.ts';
 import { writesOf } from '../../engine/index.ts';
 import type { Location, Related } from '../../link/index.ts';
@@ -24,12 +24,22 @@ export function writesAfterEdit(judgement: Judgement, relocate: Relocate): reado
 export function withWritesOfProgram(current: Judgement, { inProgram, locally, relocate }: Saved): Judgement {
   if (writesOf(current).length === 0) return current;
   const savedWrites = (judgements: readonly Judgement[]): readonly Related[] =>
-    judgements
-      .filter(({ rule, location }) => rule === current.rule && relocate(location)?.start.offset === current.location.start.offset)
-      .flatMap((judgement) => writesAfterEdit(judgement, relocate));
+    savedAs(current, judgements, relocate).flatMap((judgement) => writesAfterEdit(judgement, relocate));
   const [ofProgram, ofFile] = [savedWrites(inProgram), savedWrites(locally)];
   const kept = except(current.related, except(ofFile, ofProgram));
   return { ...current, related: [...kept, ...except(ofProgram, [...ofFile, ...writesOf(current)])] };
+}
+
+/** Only the callers may show that a retry runs once, at start-up. So the whole program's severity holds until the edit changes the local one. */
+export function withSeverityOfProgram(current: Judgement, { inProgram, locally, relocate }: Saved): Judgement {
+  const [[ofProgram], [ofFile]] = [savedAs(current, inProgram, relocate), savedAs(current, locally, relocate)];
+  const own = (judgement: Judgement | undefined): Judgement['severity'] => judgement?.ownSeverity ?? judgement?.severity;
+  const ownSeverity = own(ofFile) === own(current) ? own(ofProgram) : undefined;
+  return ownSeverity === undefined ? current : { ...current, ownSeverity };
+}
+
+function savedAs(current: Judgement, saved: readonly Judgement[], relocate: Relocate): readonly Judgement[] {
+  return saved.filter(({ rule, location }) => rule === current.rule && relocate(location)?.start.offset === current.location.start.offset);
 }
 
 function except(places: readonly Related[], others: readonly Related[]): readonly Related[] {

@@ -8,7 +8,7 @@ import type { Question } from '../question.ts';
 import { workspaceFor } from '../workspaces.ts';
 import { scopeOf } from './edited-scope.ts';
 import { gainsUse } from './edited-uses.ts';
-import { withWritesOfProgram, writesAfterEdit } from './edited-writes.ts';
+import { withSeverityOfProgram, withWritesOfProgram, writesAfterEdit } from './edited-writes.ts';
 import { createRelocator, without } from './relocate.ts';
 import { verdictsFor } from './verdicts.ts';
 
@@ -85,7 +85,7 @@ function applyToEdited(saved: readonly Judgement[], savedText: string, local: Lo
   const relocate = createRelocator(savedText, source);
   const relocated = (judgements: readonly Judgement[]): readonly Judgement[] =>
     judgements.flatMap((judgement) => {
-      const { rule, verdict, severity, stakes, messageId = '', data = {} } = judgement;
+      const { rule, verdict, severity, ownSeverity, besidePassing, stakes, messageId = '', data = {} } = judgement;
       const location = relocate(judgement.location);
       if (location === undefined) return [];
       // Edits and related locations hold offsets into the saved text. Only the writes are kept, since the baseline counts them.
@@ -95,6 +95,8 @@ function applyToEdited(saved: readonly Judgement[], savedText: string, local: Lo
           rule,
           verdict,
           ...(severity && { severity }),
+          ...(ownSeverity && { ownSeverity }),
+          ...(besidePassing && { besidePassing }),
           ...(stakes && { stakes }),
           ...wordsOf(judgement),
           messageId,
@@ -108,7 +110,7 @@ function applyToEdited(saved: readonly Judgement[], savedText: string, local: Lo
   const added = without(relocated(without(saved, savedLocally)), current);
   const ruledOut = relocated(without(savedLocally, saved));
   const versions = { inProgram: saved, locally: savedLocally, relocate };
-  const kept = without(current, ruledOut).map((judgement) => withWritesOfProgram(judgement, versions));
+  const kept = without(current, ruledOut).map((judgement) => withSeverityOfProgram(withWritesOfProgram(judgement, versions), versions));
   const stillUnused = relocated(saved.filter(({ unused }) => unused)).filter(({ location }) => !gainsUse(location, savedText, source));
   const used = new Set(without(kept, stillUnused));
   return [...kept.map((judgement) => (used.has(judgement) ? judgement : notUsedYet(judgement))), ...added].sort(byPlace);

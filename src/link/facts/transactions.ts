@@ -37,8 +37,6 @@ export interface LeavingCall {
   readonly delivers?: 'message' | 'mail' | 'job';
   /** The remote call is known to change nothing. Set only in a transaction. */
   readonly onlyReads?: boolean;
-  /** The remote call, if this call leads to no other. Set only in a transaction. The loop may be in its body or a helper. */
-  readonly onlyCall?: Location & { readonly inLoop: boolean };
   /** The call path from the statement to the remote call. */
   readonly path: readonly Related[];
   /** The statement's other awaited calls to services. */

@@ -29,7 +29,6 @@ import {
 import type { Outgoing, StepExclusion } from '../../models/summaries/index.ts';
 import type { Body } from './body.ts';
 import { fetchesUnderLock, holdsOnlyLock } from './exemptions.ts';
-import { onlyCallOf } from './only-call.ts';
 import { runsOnlyOutsideTransaction } from './optional.ts';
 import { bodiesIn, makesRemoteCallsItself, opensForCaller, parametersCalled } from './runners.ts';
 
@@ -55,7 +54,7 @@ function siteOf(program: Program, unit: FileUnit, body: Body, reported: Set<Call
     opened: locate(opening.ref.unit, opening.ref.call.span),
     calls: byStatement(
       body.calls,
-      calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, body, reached) })),
+      calls.map(({ call, reached }) => ({ call, description: describeCall(program, { unit, call }, reached) })),
     ),
     complete,
     ...(!complete && {
@@ -81,10 +80,9 @@ export function firstServiceCallIn(program: Program, unit: FileUnit, body: Body)
   });
 }
 
-function describeCall(program: Program, { unit, call }: CallRef, body: Body, reached: Outgoing): LeavingCall {
+function describeCall(program: Program, { unit, call }: CallRef, reached: Outgoing): LeavingCall {
   const onlyReads = effectOf(program, reached.ref, reached.callee) === 'read';
-  const onlyCall = onlyCallOf(program, { unit, call: body.at }, reached);
-  return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }), ...(onlyCall && { onlyCall }) };
+  return { ...describeOutgoingCall(program, unit, call, reached), ...(onlyReads && { onlyReads }) };
 }
 
 /** The lock may be taken in the body, in a function that it calls, or in the wrapper that opens the transaction. */

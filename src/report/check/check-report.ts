@@ -17,6 +17,8 @@ export interface CheckReport {
   readonly findings: readonly Finding[];
   /** The findings that are not suppressed, joined where they have one cause; positions in `findings`. */
   readonly causes: readonly CauseGroup[];
+  /** With `--new-since`: the old findings whose code the change replaced. They are not in `findings`. Absent without any. */
+  readonly carriedOver?: readonly CarriedFinding[];
   /** Sites whose answer is not known; only when asked for. */
   readonly unknown?: readonly UnknownSite[];
   /** Those that are open or confirmed, ranked; only when asked for. */
@@ -50,6 +52,12 @@ export interface CauseGroup {
   readonly findings: readonly number[];
   /** What several share. */
   readonly shared?: Place;
+}
+
+export interface CarriedFinding extends Pick<Finding, 'rule' | 'severity' | 'fingerprint'> {
+  readonly at: Place;
+  /** Where the merge base has the finding whose place it took. */
+  readonly from: Place;
 }
 
 export interface UnknownSite extends Place {

@@ -26,6 +26,7 @@ export function toJobSummary(report: CheckReport, outcome: Outcome, { complete =
     ...fixFirstList(report),
     ...summaryLine(report).split('\n').reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
+    ...firstRows(['Severity', 'Where', 'Rule', 'Carried over from'], carriedRows(report), maxRows),
     ...firstRows(['Where', 'Id', 'New hotspot (code for a person to judge)'], placeRows(report, 'new'), maxRows),
     ...firstRows(['Where', 'Id', 'Reopened hotspot (code for a person to judge)'], placeRows(report, 'reopened'), maxRows),
     ...firstRows(['Severity', 'Where', 'Id', 'Recorded risk'], riskRows(report), maxRows),
@@ -45,6 +46,15 @@ function fixFirstList(report: CheckReport): readonly string[] {
     ({ finding, reason }, index) => `${index + 1}. ${placeOf(finding)} ${text(`${finding.rule}: ${reason}`)}`,
   );
   return items.length === 0 ? [] : ['**Fix first**', items.join('\n')];
+}
+
+function carriedRows({ carriedOver = [] }: CheckReport): readonly (readonly string[])[] {
+  return carriedOver.map(({ severity, rule, at, from }) => [
+    severity,
+    code(`${at.path}:${at.line}`),
+    text(rule),
+    code(`${from.path}:${from.line}`),
+  ]);
 }
 
 /** One row for the findings of a cause that have the same advice, worst first. */

@@ -31,6 +31,9 @@ export function prefixPaths(report: CheckReport, prefix: string): CheckReport {
     ...report,
     ...(incomplete && { summary: { ...report.summary, incomplete: { paths: incomplete.paths.map((path) => prefix + path) } } }),
     findings,
+    ...(report.carriedOver && {
+      carriedOver: report.carriedOver.map((one) => ({ ...one, at: prefixed(one.at), from: prefixed(one.from) })),
+    }),
     ...(report.hotspots && { hotspots: report.hotspots.map(relocate) }),
     ...(places && { places }),
     ...(report.unknown && { unknown: report.unknown.map(prefixed) }),
