@@ -3,7 +3,7 @@ import { directoryOf } from '../base/directory-of.ts';
 import { isExampleFolder, isInExampleFolder } from '../base/example-folders.ts';
 import { isWorkspaceRoot } from '../base/workspace-root.ts';
 import type { ContextHost } from './host.ts';
-import { fields } from './manifest.ts';
+import { APPLICATION_FILE, fields } from './manifest.ts';
 import { startsService } from '../base/script-names.ts';
 import { readPackages, type Package } from './packages.ts';
 import { SOURCE_ROOT } from './path-parts.ts';
@@ -12,8 +12,6 @@ import { isToolingFolder } from './tooling.ts';
 
 const DEPLOYMENT_FILE =
   /^(?:Dockerfile(?:\.\w+)?|Containerfile|Procfile|fly\.toml|wrangler\.(?:toml|jsonc?)|(?:serverless|app|render)\.ya?ml|railway\.(?:json|toml))$/;
-/** These describe an application that needs neither a start script nor a server dependency. */
-const APPLICATION_FILE = /^(?:main\.wasp(?:\.ts)?|deno\.jsonc?|wrangler\.(?:toml|jsonc?)|serverless\.ya?ml)$/;
 const SERVICES_FOLDER = /^(?:micro)?services$/;
 /** The tooling word says what the service is about: `demo-booking`, `account-migration`. `booking-demo` is a demo. */
 const DOMAIN_NAME = /(?:^|[-_])demos?[-_]|[-_]migrations?$/i;

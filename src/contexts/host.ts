@@ -22,8 +22,8 @@ export interface Classification {
   readonly because: string;
   /** The evidence is weak, so importers can override it: the package, the directory, an imported test library or the default. */
   readonly byPlace?: true;
-  /** Set for an entry point of a server: the whole file, or only its loaders, actions and server functions. */
-  readonly entry?: 'file' | 'parts';
+  /** Set for an entry point of a server: the whole file, only its loaders, actions and server functions, or what its package exports. */
+  readonly entry?: 'file' | 'parts' | 'exports';
   /** A framework or platform loads the file by its path, so it needs no importer. */
   readonly isLoadedByPath?: true;
   /** The settings give the context, so imports do not change it. */

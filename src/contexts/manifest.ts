@@ -4,6 +4,9 @@ import type { ContextHost } from './host.ts';
 /** The fields that declare what can be imported from a package. */
 export const ENTRY_FIELDS = ['exports', 'main', 'module', 'types', 'files'];
 
+/** These describe an application that needs neither a start script nor a server dependency. */
+export const APPLICATION_FILE = /^(?:main\.wasp(?:\.ts)?|deno\.jsonc?|wrangler\.(?:toml|jsonc?)|serverless\.ya?ml)$/;
+
 export interface Manifest {
   readonly fields: Readonly<Record<string, unknown>>;
   readonly private: boolean;

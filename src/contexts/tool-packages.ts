@@ -1,7 +1,7 @@
 /** Recognises packages that are tooling as a whole: CLIs, build plugins, documentation sites and script collections. */
 import type { ContextHost } from './host.ts';
 import { isForInfrastructure, isForTerminal, isServerJsx, impliesServer } from './libraries.ts';
-import { ENTRY_FIELDS, fields, type Manifest } from './manifest.ts';
+import { APPLICATION_FILE, ENTRY_FIELDS, fields, type Manifest } from './manifest.ts';
 import { SERVING_LIBRARY } from './serving-libraries.ts';
 import { startsService } from '../base/script-names.ts';
 import { readNpmScripts } from './npm-scripts.ts';
@@ -74,15 +74,17 @@ function isScriptCollection({ fields: { scripts } }: Manifest, directory: string
   return directory === 'bin' || readNpmScripts(commands).others.size >= MANY_SCRIPTS;
 }
 
+export const ONE_OFF_SCRIPTS = 'its package has only one-off scripts';
 const RUNS_FILE = /^(?:\w{1,60}=\S{0,200}\s{1,5})*(?:npx\s{1,5})?(?:node|tsx|ts-node)\s/;
 
 /** Why the package is a tool, if it is. */
 export function toolingOf(host: ContextHost, manifest: Manifest, directory: string, hasService: () => boolean): string | undefined {
   // A package with an image may run as a scheduled job.
   const isDeployed = directory === '' || host.isFile(`${directory}/Dockerfile`);
+  const isApplication = (): boolean => host.listDirectory(directory)?.some((name) => APPLICATION_FILE.test(name)) === true;
   return (
     toolOf(manifest, directory, hasService) ??
-    (!isDeployed && hasOnlyOneOffScripts(manifest) && !hasService() ? 'its package has only one-off scripts' : undefined)
+    (!isDeployed && hasOnlyOneOffScripts(manifest) && !hasService() && !isApplication() ? ONE_OFF_SCRIPTS : undefined)
   );
 }
 

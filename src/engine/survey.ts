@@ -14,6 +14,7 @@ import {
   type TextSignals,
 } from '../contexts/index.ts';
 import type { ModuleBinder } from '../link/index.ts';
+import { computedSpecifiersOf } from '../reachability/index.ts';
 import type { FoundFiles } from './find-files.ts';
 import { readWarning } from './input-warnings.ts';
 import type { Repository } from './repository.ts';
@@ -140,7 +141,7 @@ function scan(path: string, text: string, before: ScannedText | undefined, store
     text,
     lines: record?.lines ?? countLines(text),
     signals,
-    importFacts: new ImportFacts(path, signals, record?.importFacts),
+    importFacts: new ImportFacts(path, signals, () => computedSpecifiersOf({ path, text }), record?.importFacts),
   };
 }
 

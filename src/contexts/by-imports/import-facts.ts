@@ -5,6 +5,7 @@ import { importsForRendering } from '../mixed-files.ts';
 import { mayBeCommand } from '../run-directly.ts';
 import { usesBrowser, type TextSignals } from '../text-signals.ts';
 import { namedImports, typeOnlyImports, typesBesideValues, type NamedImport } from '../type-only-imports.ts';
+import { loadPatternsOf } from './loaded-folders.ts';
 
 type FactName = Exclude<keyof ImportFacts, 'equals' | 'known' | 'agreesWith'>;
 
@@ -15,18 +16,25 @@ export type KnownImportFacts = { [Name in FactName]?: ImportFacts[Name] };
 export class ImportFacts {
   readonly #path: string;
   readonly #signals: TextSignals;
+  readonly #computedSpecifiers: () => readonly string[];
   readonly #known: KnownImportFacts;
 
   /** `known` must come from the same path and text. */
-  constructor(path: string, signals: TextSignals, known: KnownImportFacts = {}) {
+  constructor(path: string, signals: TextSignals, computedSpecifiers: () => readonly string[], known: KnownImportFacts = {}) {
     this.#known = { ...known };
     this.#path = path;
     this.#signals = signals;
+    this.#computedSpecifiers = computedSpecifiers;
   }
 
   /** Specifiers of the run-time imports. */
   get imports(): readonly string[] {
     return (this.#known.imports ??= this.#signals.imports());
+  }
+
+  /** What it loads by a computed path or a glob, with `*` for each unknown part: `../scripts/*`. */
+  get loadPatterns(): readonly string[] {
+    return (this.#known.loadPatterns ??= loadPatternsOf(this.#computedSpecifiers(), this.#signals.text));
   }
 
   /** The imports that a page uses only for rendering. */
@@ -86,6 +94,7 @@ export class ImportFacts {
       imports,
       renderOnlyImports,
       usesPage,
+      loadPatterns: this.loadPatterns,
       typeOnlyImports: this.typeOnlyImports,
       namedImports: this.namedImports,
       typesBesideValues: this.typesBesideValues,

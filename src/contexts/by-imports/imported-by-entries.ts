@@ -2,6 +2,7 @@
 import { CLIENT_MODULE } from '../conventions.ts';
 import { isRenderOnly } from './import-facts.ts';
 import { mayBeServerCode } from './imported-by-server.ts';
+import { filesLoadedBy } from './loaded-folders.ts';
 import type { ClassifiedFile, Layout } from './reclassify.ts';
 
 /** The entry points and what they import by value, directly or not, up to client-only modules. */
@@ -18,14 +19,32 @@ export function loadedByEntries({ binder, packageOf }: Layout, files: readonly C
       .map((specifier) => imported(file, specifier))
       .some((one) => one?.context === 'browser' && one.path.endsWith('x'));
   }
-  const reached = new Set(files.filter(({ entry }) => entry !== undefined));
-  for (const file of reached) {
-    for (const specifier of file.importFacts.imports) {
-      const next = imported(file, specifier);
-      if (next === undefined || reached.has(next) || !canRunOnServer(next, packageOf) || isComponentIndex(next)) continue;
-      if (!isRenderOnly(file, specifier) && !file.importFacts.typeOnlyImports.includes(specifier)) reached.add(next);
+  /** A server that picks a page by its name only renders it, so browser code stays what it is. */
+  function loadedByPath({ path, entry, importFacts }: ClassifiedFile): readonly ClassifiedFile[] {
+    if (entry !== 'file') return [];
+    return importFacts.loadPatterns
+      .flatMap((pattern) => filesLoadedBy(pattern, { path, packageDirectory: packageOf(path).directory }, files))
+      .filter((file) => (file.context === 'server' || file.context === 'tooling') && canRunOnServer(file, packageOf));
+  }
+  const reached = new Set<ClassifiedFile>();
+  function follow(starts: readonly ClassifiedFile[], mayEnter: (file: ClassifiedFile) => boolean): void {
+    const pending = new Set(starts.filter((file) => !reached.has(file)));
+    for (const file of pending) {
+      reached.add(file);
+      for (const specifier of file.importFacts.imports) {
+        const next = imported(file, specifier);
+        if (next === undefined || reached.has(next) || !mayEnter(next) || !canRunOnServer(next, packageOf) || isComponentIndex(next))
+          continue;
+        if (!isRenderOnly(file, specifier) && !file.importFacts.typeOnlyImports.includes(specifier)) pending.add(next);
+      }
     }
   }
+  follow([...files.filter(({ entry }) => entry === 'file' || entry === 'parts'), ...files.flatMap(loadedByPath)], () => true);
+  // A package may export its test doubles too, such as `mock-event-bus.ts`.
+  follow(
+    files.filter(({ entry }) => entry === 'exports'),
+    ({ context }) => context !== 'test',
+  );
   return reached;
 }
 
