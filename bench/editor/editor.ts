@@ -42,13 +42,13 @@ async function compareWithCheck(root: string, rounds: number): Promise<void> {
   const plan = await chooseFiles(root);
   const { cpuSeconds: cold } = await measure(check('check', 'fallacies check', root, scratch), root, scratch);
   console.log(`CPU seconds; a cold check takes ${cold.toFixed(2)}`);
-  print('configs.project', await edit('project', { ...plan, rounds }), cold);
+  print('configs.recommended', await edit({ ...plan, rounds }), cold);
   execFileSync(process.execPath, [CLI, 'baseline'], { cwd: root, stdio: 'pipe' });
-  for (const config of ['project', 'recommended'] as const) print(`configs.${config} with a baseline`, await edit(config, plan), cold);
+  print('configs.recommended with a baseline', await edit(plan), cold);
 }
 
-async function edit(config: 'project' | 'recommended', plan: EditPlan): Promise<EditCosts> {
-  const server = await startWithPlugin(plan.root, LIBRARY, config, scratch);
+async function edit(plan: EditPlan): Promise<EditCosts> {
+  const server = await startWithPlugin(plan.root, LIBRARY, 'recommended', scratch);
   try {
     return await editFiles(server, plan);
   } finally {

@@ -25,5 +25,6 @@ export default [
 }
 
 function importRecommended(plugin: string, config: string): string {
-  return `import plugin from ${JSON.stringify(plugin)};\nconst recommended = [plugin.configs.${config}].flat();`;
+  const settings = JSON.stringify({ 'fallacies/project': config === 'project' });
+  return `import plugin from ${JSON.stringify(plugin)};\nconst recommended = [plugin.configs.${config}, { settings: ${settings} }].flat();`;
 }

@@ -17,8 +17,8 @@ export interface Config<Plugin> {
 
 /**
  * `recommended`: rules of high precision, safe to switch on everywhere. `strict`: all rules, with the stricter of their options.
- * `all`: all rules, with the options of `recommended`. `project`: the rules of `recommended`, on the whole program.
- * `editor`: `project`, and warnings for the hotspots of the four headline hazards.
+ * `all`: all rules, with the options of `recommended`. `project`: another name for `recommended`.
+ * `editor`: `recommended`, and warnings for the hotspots of the four headline hazards.
  * `check`: what `fallacies check` reports, with an error for exactly the findings that fail it.
  * `parser`: lets ESLint open TypeScript files without typescript-eslint. It enables no rule, and other rules report and fix nothing under it.
  */

@@ -29,7 +29,7 @@ export function createRule(rule: Rule): RuleModule {
       docs: { description: rule.description },
       messages: { ...messagesOf(rule), [EDIT]: '{{title}}', blanketDisable: BLANKET_DISABLE, ...UNUSABLE_INPUT },
       hasSuggestions: true,
-      schema: [rule.options.schema as object as JSONSchema.JSONSchema4],
+      schema: [asDraft4(rule.options.schema)],
       // The rule knows its defaults: written here they would hide what the settings file says.
       defaultOptions: [{}],
     },
@@ -59,6 +59,13 @@ function listen(rule: string, context: RuleContext): TSESLint.RuleListener {
   return onProgram(rule, context, () => {
     for (const one of analysis.reports(rule)) report(context, one);
   });
+}
+
+/** ESLint's schemas are of draft 4, in which `exclusiveMinimum` is a switch. Its RuleTester refuses a number there. */
+function asDraft4(schema: object): JSONSchema.JSONSchema4 {
+  const revive = (_key: string, part: { readonly exclusiveMinimum?: unknown } | null): unknown =>
+    typeof part?.exclusiveMinimum === 'number' ? { ...part, minimum: part.exclusiveMinimum, exclusiveMinimum: true } : part;
+  return JSON.parse(JSON.stringify(schema), revive) as JSONSchema.JSONSchema4;
 }
 
 /** The templates of `briefOf`. ESLint fills in `{{name}}`, where our own messages have `{name}`. */

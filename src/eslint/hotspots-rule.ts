@@ -61,7 +61,7 @@ function hotspotsFor(
 ): readonly Hotspot[] {
   const rules = names.map(ruleIdOf);
   const file = lintedFile(context);
-  const setup = setupOf(given, context.settings);
+  const setup = setupOf(given, context.settings, file);
   // Asking for the shared analysis compares the workspace with the disk, once for all rules.
   if (project) reportsOf(HOTSPOTS, context);
   else refreshIfDue({ file, setup }, 'hotspots');

@@ -3,8 +3,9 @@ import { InputError } from '../base/input-error.ts';
 import { escapeLogCommands } from '../base/log-commands.ts';
 import type { Repository } from '../engine/index.ts';
 import { layOver, type Settings } from '../settings/index.ts';
+import { isInProject, type LintedFile } from './linted-file.ts';
 
-/** The key in ESLint's `settings` that switches whole-program analysis on. */
+/** The key in ESLint's `settings` that turns the analysis of the whole program off or on. */
 export const PROJECT_SETTING = 'fallacies/project';
 /** The key that names a settings file, like `--config`. */
 const CONFIG_SETTING = 'fallacies/config';
@@ -36,8 +37,12 @@ export interface Setup {
 }
 
 /** Reads our keys of ESLint's `settings`. */
-export function setupOf({ [HOTSPOTS]: hotspots, ...given }: Setup['given'], settings: Readonly<Record<string, unknown>>): Setup {
-  const project = settings[PROJECT_SETTING] ?? false;
+export function setupOf(
+  { [HOTSPOTS]: hotspots, ...given }: Setup['given'],
+  settings: Readonly<Record<string, unknown>>,
+  file: LintedFile,
+): Setup {
+  const project = settings[PROJECT_SETTING] ?? isInProject(file);
   if (typeof project !== 'boolean') throw new Error(`settings['${PROJECT_SETTING}'] must be true or false`);
   const config = settings[CONFIG_SETTING];
   if (config !== undefined && (typeof config !== 'string' || config === '')) {

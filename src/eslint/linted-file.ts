@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { TSESTree } from '@typescript-eslint/utils';
 import { isInExampleFolder } from '../base/example-folders.ts';
@@ -47,6 +48,11 @@ const roots = new Map<string, string | undefined>();
 function rootOf(directory: string, cwd: string): string {
   if (!roots.has(directory)) roots.set(directory, findRoot(directory));
   return roots.get(directory) ?? (isInside(cwd, directory) ? cwd : directory);
+}
+
+/** False for a loose file, whose root may be a home directory or a folder of downloads. */
+export function isInProject({ root }: LintedFile): boolean {
+  return findRoot(root) !== undefined || existsSync(path.join(root, 'package.json'));
 }
 
 const prefixes = new Map<string, string>();

@@ -25,7 +25,7 @@ export const risksRule: RuleModule = {
       if (context.filename !== context.physicalFilename) return;
       const { text, lines } = context.sourceCode;
       const file = lintedFile(context);
-      for (const risk of risksInFile({ file, setup: setupOf({}, context.settings) }, text)) {
+      for (const risk of risksInFile({ file, setup: setupOf({}, context.settings, file) }, text)) {
         const data = visibleData({ text: riskText(risk), label: labelOf(risk) });
         // Its places in this file are lost, so the report is about the file and underlines no code.
         if (risk.places.length === 0) context.report({ messageId: 'risk', data, loc: { start: FILE_START, end: FILE_START } });

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as parser from '@typescript-eslint/parser';
-import { Linter } from 'eslint';
+import { ESLint, Linter, RuleTester } from 'eslint';
 import { describe, expect, it, vi } from 'vitest';
 import { userCacheDirectory } from '../../src/cache/index.ts';
 import { analyse } from '../../src/engine/analyse.ts';
@@ -23,6 +23,7 @@ const ruledOut = {
   'src/main.ts': "import axios from 'axios';\nimport './stock';\naxios.defaults.timeout = 2000;\n",
 };
 const { project, recommended } = plugin.configs;
+const SINGLE_FILES = { settings: { 'fallacies/project': false } };
 
 function open(configs: readonly Linter.Config[] = [project], files: Readonly<Record<string, string>> = {}) {
   const root = scratch({ ...checkoutService, ...files });
@@ -95,7 +96,7 @@ describe('configs.project on saved files', () => {
       'src/load.ts': `export async function load() { ${FETCH} }`,
     };
     const findings = ({ lint }: ReturnType<typeof open>) => [...lint('src/local.ts'), ...lint('src/load.ts')];
-    expect(findings(open([recommended], files))).toHaveLength(2);
+    expect(findings(open([recommended, SINGLE_FILES], files))).toHaveLength(2);
     expect(findings(open([project], files))).toEqual([]);
   });
 
@@ -150,7 +151,7 @@ describe('configs.project on unsaved text', () => {
   });
 
   it('does not bring back a finding that the whole program rules out', () => {
-    expect(open([recommended], ruledOut).lint('src/stock.ts')).toHaveLength(1);
+    expect(open([recommended, SINGLE_FILES], ruledOut).lint('src/stock.ts')).toHaveLength(1);
     expect(open([project], ruledOut).lint('src/stock.ts', `\n${ruledOut['src/stock.ts']}`)).toEqual([]);
   });
 });
@@ -224,12 +225,58 @@ describe('the work of a lint', () => {
   });
 });
 
-describe('without configs.project', () => {
-  it('the program is linked only to check a comment, and never when the setting is false', () => {
-    const files = { 'src/checkout.ts': `// eslint-disable-next-line fallacies/${RULE}\n${CHECKOUT}` };
-    expect(linksProgram(open([recommended]).lint)).toBe(false);
-    expect(linksProgram(open([recommended], files).lint)).toBe(true);
-    expect(linksProgram(open([recommended, { settings: { 'fallacies/project': false } }], files).lint)).toBe(false);
+describe('the default', () => {
+  it.each(['recommended', 'strict', 'all'] as const)('of configs.%s reads the whole repository', (name) => {
+    expect(open([plugin.configs[name]]).lint()).toContain(FINDING);
+  });
+
+  it('does not report a call that another file makes safe', () => {
+    expect(open([recommended], ruledOut).lint('src/stock.ts')).toEqual([]);
+  });
+
+  it('yields to the setting, before or after the config', () => {
+    expect(linksProgram(open([recommended, SINGLE_FILES]).lint)).toBe(false);
+    expect(linksProgram(open([SINGLE_FILES, recommended]).lint)).toBe(false);
+    expect(open([recommended, SINGLE_FILES], ruledOut).lint('src/stock.ts')).toEqual(['2:27 require-timeout']);
+  });
+
+  it('reads no folder around a file that is in no repository', () => {
+    const cwd = scratch({ 'loose.js': FETCH, 'other/a.js': FETCH });
+    const lint = () => new Linter({ cwd }).verify(FETCH, [recommended], path.join(cwd, 'loose.js')).map(({ ruleId }) => ruleId);
+    expect(lint()).toEqual(['fallacies/require-timeout']);
+    expect(linksProgram(lint)).toBe(false);
+  });
+
+  it('reads a package that was copied without its repository', () => {
+    const { root, lint } = open([recommended], { 'package.json': '{}' });
+    rmSync(path.join(root, '.git'), { recursive: true, force: true });
+    expect(lint()).toEqual([FINDING]);
+  });
+
+  it('finds a fault in another file under --cache, which then keeps that result until the file changes', async () => {
+    const { root, save } = open();
+    const overrideConfig = [{ files: ['**/*.ts'], languageOptions: { parser } }, recommended];
+    const lint = async () => {
+      const [result] = await new ESLint({ cwd: root, cache: true, overrideConfigFile: true, overrideConfig }).lintFiles('src/checkout.ts');
+      return result.messages.map(({ ruleId }) => ruleId);
+    };
+    expect(await lint()).toEqual([`fallacies/${RULE}`]);
+    save('src/payments.ts', LOCAL_PAYMENTS);
+    expect(await lint()).toEqual([`fallacies/${RULE}`]);
+    save('src/checkout.ts', `${CHECKOUT}\n`);
+    expect(await lint()).toEqual([]);
+  });
+
+  it("works in ESLint's RuleTester, whose files are not on disk", () => {
+    const linking = vi.spyOn(Revision.prototype, 'brokenIn');
+    for (const [id, rule] of Object.entries(plugin.rules)) new RuleTester().run(id, rule as never, { valid: ['let one;'], invalid: [] });
+    const code = 'await fetch(`https://stock.example/${id}`, options());\nfunction options() { return {}; }';
+    new RuleTester().run('require-timeout', plugin.rules['require-timeout'] as never, {
+      valid: [{ code: "await fetch('https://stock.example/items', { signal: AbortSignal.timeout(5000) });", options: [{ max: 6000 }] }],
+      invalid: [{ code, errors: 1, filename: path.join(open().root, 'src/unsaved.js') }],
+    });
+    expect(linking).not.toHaveBeenCalled();
+    linking.mockRestore();
   });
 });
 
@@ -246,7 +293,7 @@ describe('fallacies check', () => {
 
 describe.each([
   ['project', project, [FINDING]],
-  ['recommended', recommended, []],
+  ['recommended', recommended, [FINDING]],
 ])('configs.%s', (_, config, expected) => {
   it('reports the same before a check, after it, and after an unrelated edit', async () => {
     const { lint, save, cli } = open([config]);
