@@ -3,7 +3,7 @@ import path from 'node:path';
 import { InputError } from '../base/input-error.ts';
 import { isProject, LiveProject, rootOfProject, type MorphProject } from '../discover/index.ts';
 import type { AnalysisOptions } from '../engine/result.ts';
-import { optionProblems } from './option-problems.ts';
+import { assertKnownNames, optionProblems } from './option-problems.ts';
 import { readOptions } from './read-options.ts';
 
 interface LibraryOptions extends Partial<AnalysisOptions> {
@@ -34,6 +34,7 @@ export function resolveOptions(given: Partial<ProjectOptions> | undefined, calle
   const root = resolveRoot(given?.root, project, caller);
   const problems: string[] = [];
   const options = readOptions(given ?? {}, { root, project, warn: (message) => problems.push(message) });
+  assertKnownNames(options);
   return { options, project, problems: [...problems, ...optionProblems(given ?? {}, options)] };
 }
 

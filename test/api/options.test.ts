@@ -26,7 +26,6 @@ it.each<[object, readonly string[], string?]>([
   [{ rules: new Set(['require-backoff']) }, []],
   [{ rules: null, preset: null, contexts: null, onProgress: null, config: null, buffers: false }, BOTH],
   [{ contexts: 'server,browser' }, BOTH],
-  [{ contexts: ['server', false] }, BOTH, "unknown context 'false'"],
   [{ buffers: new Map([['src/a.ts', '']]).entries() }, ['src/b.ts']],
   [{ examples: true }, BOTH, 'not a list of folders'],
   [{ buffers: ['src/a.ts'] }, BOTH, 'has no text'],
@@ -35,6 +34,26 @@ it.each<[object, readonly string[], string?]>([
   const analysis = await analyse({ root: scratch(FILES), ...options });
   expect(reported(analysis)).toEqual(expected);
   expect(analysis.warnings.map(({ message }) => message)).toEqual(warning ? [expect.stringContaining(warning)] : []);
+});
+
+it.each<[object, string]>([
+  [{ rules: ['require-timeouts'] }, "did you mean 'require-timeout'"],
+  [{ contexts: ['backend'] }, "unknown context 'backend'; the contexts are server"],
+  [{ contexts: ['server', false] }, "unknown context 'false'"],
+  [{ preset: 'stric' }, "did you mean 'strict'"],
+])('refuses the unknown name in %j', async (wrong, message) => {
+  const options = { root: scratch(FILES), ...wrong };
+  await expect(analyse(options)).rejects.toMatchObject({ name: 'InputError', message: expect.stringContaining(message) as string });
+  expect(() => openWorkspace(options)).toThrow(message);
+});
+
+it('leaves out a buffer that is larger than a file may be', async () => {
+  const large = `export const one = 1;${' '.repeat(10 * 2 ** 20)}`;
+  const root = scratch(FILES);
+  expect((await analyse({ root, buffers: new Map([['src/a.ts', large]]) })).notCheckedInFull).toEqual(['src/a.ts']);
+  const workspace = openWorkspace({ root });
+  workspace.update('src/b.ts', large);
+  expect(workspace.judge().warnings).toEqual([{ path: 'src/b.ts', message: 'left out: it is larger than 10 MiB' }]);
 });
 
 it.each<[string, unknown]>([

@@ -102,9 +102,6 @@ it('asks for the root where a path fits two', async () => {
 
 describe('options', () => {
   it.each<[object, string]>([
-    [{ rules: ['require-timeouts'] }, "did you mean 'require-timeout'"],
-    [{ contexts: ['backend'] }, "unknown context 'backend'; the contexts are server"],
-    [{ preset: 'stric' }, "did you mean 'strict'"],
     [{ path: ['src'] }, "did you mean 'paths'"],
     [{ project: 'tsconfig.json' }, 'not a ts-morph Project'],
     [{ project: new Project() }, 'no source files'],
