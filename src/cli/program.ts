@@ -20,7 +20,7 @@ import type { Session } from './session.ts';
 const EPILOGUE = `
 A path without a command is checked: fallacies .
 
-Exit codes: 0 no findings at or above --fail-on, 1 findings, 2 could not run.`;
+Exit codes: 0 no findings at or above --fail-on, 1 findings, 2 could not check the code.`;
 
 /** The command line; each command adds itself, and loads what it needs when it runs. */
 export function createProgram(session: Session): Command {

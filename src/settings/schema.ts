@@ -70,7 +70,7 @@ export function settingsSchema(rules: readonly ConfigurableRule[]): Schema {
       default: 180,
       description: 'The review expects a decision record dated within this many days.',
     },
-    strictInput: { type: 'boolean', default: false, description: 'Exit with code 2 if an input file cannot be read or parsed.' },
+    strictInput: { type: 'boolean', default: false, description: 'Exit with code 2 on any warning about an input file.' },
   } satisfies Schema['properties'];
   const { preset, suggestedTimeout, strictInput } = properties;
   const files: Schema = { oneOf: [text, { ...globs, minItems: 1 }], description: 'Globs of the files that this entry applies to.' };

@@ -49,6 +49,13 @@ describe('the documented hook', () => {
     expect(stop(root, { stop_hook_active: true })).toMatchObject({ status: 0, stderr: '' });
   });
 
+  it('shows the agent a file that it broke, beside its findings', () => {
+    const root = project();
+    write(root, 'lib/new.js', fetching('new'));
+    write(root, 'lib/broken.js', 'export const = ;');
+    expect(stop(root)).toMatchObject({ status: 2, stderr: expect.stringMatching(/new\.js:2:.*broken\.js:1:\d+: syntax error/s) as string });
+  });
+
   it('blocks only the first stop of Cursor', () => {
     const root = project();
     write(root, 'lib/new.js', fetching('new'));

@@ -130,10 +130,15 @@ describe('the Action', () => {
     expect(log).toContain('check|--format|github|--fail-on|never|--preset=all|--|*.ts|my $dir\n');
   });
 
-  it('fails on an empty run if asked to, before an upload could close every alert', () => {
-    const { status, log, outputs } = runAction(scratch({ '.git/': '' }), { 'fail-on-empty': 'true', 'upload-sarif': 'true' });
+  it.each<[string, Strings, Strings]>([
+    ['no file was judged', {}, {}],
+    ['no file was judged', {}, { 'fail-on-empty': 'true' }],
+    ['1 file was not checked in full', { 'a.ts': fetching('a'), 'b.ts': `/*${fetching('b')}` }, {}],
+  ])('fails if %s, and uploads nothing that could close an alert', (message, files, inputs) => {
+    const { status, log, outputs } = runAction(scratch({ '.git/': '', ...files }), { ...inputs, 'upload-sarif': 'true' });
     expect([status, outputs]).toEqual([2, '']);
-    expect(log).toContain('no file was judged');
+    expect(log).toContain(message);
+    expect(log.includes('::warning::Nothing is uploaded')).toBe(!('fail-on-empty' in inputs));
   });
 
   it.each([
@@ -238,14 +243,16 @@ describe('the documented recipe', () => {
     expect(bash(script, root).status).toBe(1);
   });
 
-  it('for lint-staged judges each root by its own baseline', (context) => {
+  it('for lint-staged judges each root by its own baseline', async (context) => {
     skipWithoutBash(context);
-    const [command = ''] = Object.values(JSON.parse(codeBlocks('ci.md', 'json')[0] ?? '') as Strings);
+    const config = path.join(scratch({ 'config.mjs': codeBlocks('ci.md', 'js')[0] ?? '' }), 'config.mjs');
+    const { default: tasks } = (await import(config)) as { default: Record<string, (files: string[]) => string> };
+    const command = Object.values(tasks)[0]?.(['a.ts']) ?? '';
     const root = installed();
     const nested = path.join(root, 'billing');
     const env = { PATH: [path.join(root, 'node_modules/.bin'), process.env.PATH].join(path.delimiter) };
-    // lint-staged runs a command beside its config file, and appends the absolute paths of the files nearest to it.
-    const task = (cwd: string): number | null => bash(`git add -A . && ${command} "${path.join(cwd, 'a.ts')}"`, cwd, env).status;
+    // lint-staged runs a command beside its config file.
+    const task = (cwd: string): number | null => bash(`git add -A . && ${command} ${cwd === root ? '"!billing"' : ''}`, cwd, env).status;
     write(root, 'a.ts', `// edited\n${fetching('a')}`);
     write(nested, 'fallacies.config.json', '{ "root": true }');
     write(nested, 'a.ts', fetching('b'));
@@ -262,7 +269,7 @@ describe('the documented recipe', () => {
         },
       ],
     } = parse(preCommitRecipe) as { repos: [{ hooks: [{ entry: string }] }] };
-    const entry = documented.replace('--staged-only', flag);
+    const entry = documented.replace('--staged', flag);
     const root = installed();
     write(root, '.git/hooks/pre-commit', `#!/bin/sh\n${entry}\n`, 0o755);
     write(root, 'b.ts', fetching('b'));
