@@ -99,14 +99,14 @@ describe('answer --import', () => {
     expect((await answerBatch(root, file)).stderr).toContain('now hold for the whole repository');
   });
 
-  it('exits with 1 for a conflict, where --stdin exits with 0, and finds the file under ~', async () => {
+  it('exits with 1 for a conflict, as --stdin does, and finds the file under ~', async () => {
     const root = twoServices();
     const file = await savedFrom(root, 'orders', [{ id: 'meeting', verdict: 'approved' }]);
     await fallacies(root, 'answer', '--service', 'orders', '--meeting', 'changes required', '--by', 'Ann');
     const home = scratch({ 'Downloads/a.json': JSON.stringify(file) });
     const imported = (name: string) => runCli(['answer', '--import', `~/Downloads/${name}`], { cwd: root, analyse, env: { HOME: home } });
     expect(await imported('a.json')).toMatchObject({ code: 1, stdout: expect.stringContaining('Not recorded: meeting') as string });
-    expect((await answerBatch(root, file)).code).toBe(0);
+    expect((await answerBatch(root, file)).code).toBe(1);
     expect(await imported('b.json')).toMatchObject({ code: 2, stderr: expect.stringContaining('no such file') as string });
     writeFileSync(path.join(home, 'Downloads/b.json'), Buffer.from(JSON.stringify({ ...file, by: 'Zoë' }), 'latin1'));
     expect(await imported('b.json')).toMatchObject({ code: 2, stderr: expect.stringContaining('b.json, line 1') as string });
