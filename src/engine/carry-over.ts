@@ -3,7 +3,8 @@
  * or that it removed from the same lines. One that the change fixed makes room for no other.
  */
 import type { Finding, Judgement, Traits } from '../../rules/shared/core/finding.ts';
-import { remembering } from '../base/memoise-by-key.ts';
+import { groupBy } from '../base/group-by.ts';
+import { oncePerObject, remembering } from '../base/memoise-by-key.ts';
 import { isWorse, movesOtherMoney, pair, type Round } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import type { Location } from '../link/index.ts';
@@ -50,7 +51,7 @@ export function carryOver<T extends Item>(earlier: Version<T>, current: Version<
   });
   const replaced = (partOf: (site: Site) => string | undefined): Round<Site> => ({
     keyOf: (site) => partOf(site)?.concat('\n', site.item.rule),
-    allows: (old, site) => isNoWorse(old, site) && change.isInPlaceOf(old, site),
+    allows: (old, site) => change.isInPlaceOf(old, site) && isNoWorse(old, site),
   });
   const rounds: Readonly<Record<string, Round<Site>>> = {
     // A function moves to another file, and the old file remains.
@@ -93,33 +94,35 @@ class Change {
     const { path, hunks } = this.#successorOf(old, site);
     if (path !== site.item.location.path || hunks?.isExact !== true) return false;
     const isInPlace = overlap(placesAt(hunks.before, old.item.location), placesAt(hunks.now, site.item.location));
-    return isInPlace && !this.#wasFixed(old, path, hunks, 'in the file');
+    return isInPlace && !this.#passesMore(old, path, () => true) && !this.#keepsCall(old, path, hunks);
   }
 
   /** Whether the earlier code is gone from its lines. A copy leaves it there, even if the change also fixes it. */
   hasLeft(old: Site, site: Site): boolean {
     const { path, hunks } = this.#successorOf(old, site);
-    if (hunks === undefined || !placesAt(hunks.before, old.item.location).some(isChanged)) return false;
-    return !this.#wasFixed(old, path, hunks, path === site.item.location.path ? 'in the file' : 'in its lines');
+    const places = placesAt(hunks?.before ?? [], old.item.location);
+    if (hunks === undefined || !places.some(isChanged)) return false;
+    // A file that gives up a function may well gain a sound call elsewhere.
+    const counts: Counts = (location, side) => path === site.item.location.path || overlap(placesAt(hunks[side], location), places);
+    return !this.#passesMore(old, path, counts) && !this.#keepsCall(old, path, hunks);
   }
 
-  /** Whether the rule passes more sites than before, or the old lines still make the call and have no finding for it. */
-  #wasFixed({ item, file, call }: Site, path: string, hunks: Hunks, where: 'in the file' | 'in its lines'): boolean {
-    const places = placesAt(hunks.before, item.location);
-    const passingIn = ({ passing }: Version<Item>, own: string, side: Hunks['now']): number =>
-      passing
-        .filter(({ rule, location }) => rule === item.rule && location.path === own)
-        .filter(({ location }) => where === 'in the file' || overlap(placesAt(side, location), places)).length;
-    if (passingIn(this.#current, path, hunks.now) > passingIn(this.#earlier, item.location.path, hunks.before)) return true;
+  /** Whether the rule passes more sites in the file than it did. */
+  #passesMore({ item: { rule, location } }: Site, path: string, counts: Counts): boolean {
+    const count = (version: Version<Item>, own: string, side: Side): number =>
+      (passingByPath(version).get(own) ?? []).filter((one) => one.rule === rule && counts(one.location, side)).length;
+    return count(this.#current, path, 'now') > count(this.#earlier, location.path, 'before');
+  }
 
+  /** Whether the old lines still make the call, and no finding is about it: `fetch(URL)` became `getJson(URL)`. */
+  #keepsCall({ item, file, call }: Site, path: string, hunks: Hunks): boolean {
     const now = this.#fileNow(path);
     if (call === undefined || now === undefined) return false;
-    const destination = destinationOf(file, call);
-    const callsIn = (one: SourceFile, side: Hunks['now']): readonly CallEvent[] =>
-      one.facts.calls.filter((other) => places.includes(side[lineOf(one, other)] ?? NaN) && destinationOf(one, other) === destination);
-    const cited = this.#current.unpaired.flatMap(citedBy).filter((location) => location.path === path);
-    const uncited = callsIn(now, hunks.now).filter(({ span }) => !cited.some(({ start }) => start.offset === span[0]));
-    return uncited.length >= Math.max(1, callsIn(file, hunks.before).length);
+    const [destination, places] = [destinationOf(file, call), placesAt(hunks.before, item.location)];
+    const callsIn = (one: SourceFile, side: Side): readonly CallEvent[] =>
+      (callsByDestination(one).get(destination) ?? []).filter((other) => places.includes(hunks[side][lineOf(one, other)] ?? NaN));
+    const uncited = callsIn(now, 'now').filter(({ span }) => !citedStarts(this.#current).has(`${path}:${span[0]}`));
+    return uncited.length >= Math.max(1, callsIn(file, 'before').length);
   }
 
   #successorOf(old: Site, site: Site): Successor {
@@ -134,6 +137,16 @@ class Change {
     return from === to || isRenamed ? { path: to, hunks: hunksBetween(before, now) } : this.#files(from)(from);
   }
 }
+
+type Side = 'before' | 'now';
+type Counts = (location: Location, side: Side) => boolean;
+
+const passingByPath = oncePerObject(({ passing }: Version<Item>) => groupBy(passing, ({ location }) => location.path));
+const callsByDestination = oncePerObject((file: SourceFile) => groupBy(file.facts.calls, (call) => destinationOf(file, call)));
+const citedStarts = oncePerObject(({ unpaired }: Version<Item>): ReadonlySet<string> => {
+  const cited = unpaired.flatMap((item) => [item, ...item.related]);
+  return new Set(cited.map(({ location: { path, start } }) => `${path}:${start.offset}`));
+});
 
 /** What has become of a file. */
 interface Successor {
@@ -175,10 +188,6 @@ function mayBeSameCall(old: Site, site: Site): boolean {
 /** The method and address of its call, without the client. */
 function requestOf({ file, call }: Site): string | undefined {
   return call && writeTarget(file, call);
-}
-
-function citedBy({ location, related }: Item): readonly Location[] {
-  return [location, ...related.map((evidence) => evidence.location)];
 }
 
 /** Counted from 0. */

@@ -93,7 +93,7 @@ describe('a finding whose severity rose', () => {
     expect(runs).toMatchObject(
       ['the baseline', 'the merge base'].map((source) => ({ code: 1, stderr: expect.stringContaining(`${REASON} ${source}`) as unknown })),
     );
-    for (const name of ['project', 'check'] as const) expect(lint(root, name, 'tide.js'), name).toEqual([expect.stringContaining(REASON)]);
+    for (const name of CONFIGS) expect(lint(root, name, 'tide.js'), name).toEqual([expect.stringContaining(REASON)]);
     await fallacies(root, 'baseline');
     expect(await reported(root)).toEqual([]);
   });
