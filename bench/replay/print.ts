@@ -12,7 +12,7 @@ export interface Replayed {
 
 /** Empty for a green change, unless it is known to bring a bug. */
 export function linesOf(change: Replayed): readonly string[] {
-  if (change.failures.length === 0) return hasBug(change) ? [`${change.name} is green, but has a finding labelled as a bug`] : [];
+  if (change.failures.length === 0) return addsBug(change) ? [`${change.name} is green, but adds a finding labelled as a bug`] : [];
   const rows = change.failures.map((failure) => {
     const { location, rule, messageId } = failure.finding;
     const label = labelOf(failure, change);
@@ -27,14 +27,14 @@ export function linesOf(change: Replayed): readonly string[] {
 }
 
 export function totalsOf(changes: readonly Replayed[]): readonly string[] {
-  const withBug = changes.filter(hasBug);
+  const withBug = changes.filter(addsBug);
   const perGate = GATES.flatMap((gate) => {
     const redOnlyFor = (test: (failure: Failure, change: Replayed) => boolean): number =>
       changes.filter((change) => isRed(change, gate) && under(gate, change).every((failure) => test(failure, change))).length;
     const labelled = [
       `  only for findings labelled as not new: ${redOnlyFor((failure, change) => labelOf(failure, change)?.notNew === true)}`,
       `  only for findings without a label: ${redOnlyFor((failure, change) => labelOf(failure, change) === undefined)}`,
-      `  of the changes with a bug: ${withBug.filter((change) => isRed(change, gate)).length} of ${withBug.length}`,
+      `  of the changes that add a bug: ${withBug.filter((change) => isRed(change, gate)).length} of ${withBug.length}`,
     ];
     return [
       `red under ${gate}: ${redOnlyFor(() => true)}`,
@@ -54,8 +54,8 @@ function isRed(change: Replayed, gate: Gate): boolean {
   return under(gate, change).length > 0;
 }
 
-function hasBug({ labels }: Replayed): boolean {
-  return labels.some(({ label }) => label === 'bug');
+function addsBug({ labels }: Replayed): boolean {
+  return labels.some(({ label, notNew }) => label === 'bug' && !notNew);
 }
 
 function labelOf({ finding: { location, rule } }: Failure, { labels }: Replayed): Label | undefined {

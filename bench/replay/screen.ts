@@ -25,5 +25,5 @@ export function screenOf(clone: Clone, open: OpenWorkspace): (change: Change) =>
 }
 
 function markOf({ fingerprint, traits }: Finding): string {
-  return JSON.stringify([fingerprint, traits?.scope, traits?.route, traits?.target, traits?.writes, traits?.money]);
+  return JSON.stringify([fingerprint, traits?.scope, traits?.route, traits?.target, traits?.writes, traits?.money, traits?.severity]);
 }

@@ -25,7 +25,9 @@ function history() {
     return { commit, parent };
   });
   const label = { repo: 'acme/shop', commit: changes[1].commit, path: 'src/old.js', line: 3, rule: 'require-timeout', kind: 'blocking' };
-  write(mirrors, 'labels.jsonl', JSON.stringify({ ...label, label: 'bug', notNew: false }));
+  const added = { ...label, label: 'bug', notNew: false };
+  const old = { ...added, commit: changes[0].commit, line: 2, notNew: true };
+  write(mirrors, 'labels.jsonl', [added, old].map((one) => JSON.stringify(one)).join('\n'));
   return { mirrors, changes };
 }
 
@@ -51,12 +53,12 @@ red under new-since: 1
   with no finding on a changed line: 0
   only for findings labelled as not new: 0
   only for findings without a label: 0
-  of the changes with a bug: 1 of 1
+  of the changes that add a bug: 1 of 1
 red under baseline: 2
   with no finding on a changed line: 1
   only for findings labelled as not new: 0
   only for findings without a label: 1
-  of the changes with a bug: 1 of 1
+  of the changes that add a bug: 1 of 1
 red under one gate only: 1
 `);
 });
