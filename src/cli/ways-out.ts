@@ -4,6 +4,7 @@ import type { FileContext, Finding } from '../../rules/shared/core/finding.ts';
 import { escapeLogCommands } from '../base/log-commands.ts';
 import { BASELINE_FILE } from '../baseline/index.ts';
 import { existsIn, relative } from '../discover/index.ts';
+import { byPlace } from '../engine/order.ts';
 import { visible, type WaysOut } from '../report/index.ts';
 import { launcherIn } from './launcher.ts';
 import { selectPaths } from './select-paths.ts';
@@ -26,6 +27,10 @@ export interface Invocation {
   };
   /** It leaves out older findings, which the commands should leave alone. */
   readonly isFiltered: boolean;
+  /** Also those that it leaves out. */
+  readonly findings: readonly Finding[];
+  /** Whether the run saw the file as it is on disk, so that its lines hold there. */
+  readonly isAsOnDisk: (path: string) => boolean;
 }
 
 export interface Commands {
@@ -41,23 +46,25 @@ const MAX_FILES = 10;
 
 export function commandsFor(run: Invocation): Commands {
   const { root, cwd, given, options, isFiltered } = run;
-  const scope = given.join() === '.' && cwd === root ? [] : given;
+  const scope = given.join() === '.' && cwd === root ? [] : given.map(operandOf);
   const threshold = options.failOn === 'medium' ? [] : ['--fail-on', options.failOn];
-  const command = (words: readonly string[], paths: readonly string[]): string => {
-    const operands = paths.map((name) => (name.startsWith('-') ? `./${name}` : name));
-    return [launcherIn(cwd), ...[...words, ...selectionFlags(run), ...operands].map(shellWord)].join(' ');
-  };
+  const command = (words: readonly string[], operands: readonly string[]): string =>
+    [launcherIn(cwd), ...[...words, ...selectionFlags(run)].map(shellWord), ...operands].join(' ');
   return {
     fix: ({ safe, unsafe }) => {
-      if (safe.length + unsafe.length === 0) return undefined;
-      const files = filesOf([...safe, ...unsafe], run);
-      const paths = files !== undefined && (isFiltered || files.length <= MAX_FILES) ? files : scope;
+      const wanted = [...safe, ...unsafe];
+      if (wanted.length === 0) return undefined;
+      const others = otherEdits(wanted, run);
+      const files = filesOf(wanted, run);
+      const isNamed = files !== undefined && (isFiltered || files.length <= MAX_FILES);
+      const operands = isNamed ? placesOf(wanted, others, run) : scope;
       const words = ['fix', ...(safe.length === 0 ? ['--unsafe'] : []), ...threshold];
-      return { command: command(words, paths), safe: safe.length, unsafe: unsafe.length, editsOlder: isFiltered };
+      const editsOthers = isNamed ? others.some((other) => isReached(other, wanted, run)) : others.length > 0;
+      return { command: command(words, operands), safe: safe.length, unsafe: unsafe.length, editsOthers };
     },
     baseline: (findings) => {
       const isNew = !hasBaselineFile(root);
-      return { command: command(['baseline'], isNew ? scope : (filesOf(findings, run) ?? scope)), isNew };
+      return { command: command(['baseline'], isNew ? scope : (filesOf(findings, run)?.map(operandOf) ?? scope)), isNew };
     },
     check: () => command(['check', ...threshold], scope),
   };
@@ -65,6 +72,34 @@ export function commandsFor(run: Invocation): Commands {
 
 export function hasBaselineFile(root: string): boolean {
   return existsIn(root)(BASELINE_FILE);
+}
+
+function operandOf(name: string): string {
+  return shellWord(name.startsWith('-') ? `./${name}` : name);
+}
+
+/** The run's other findings that `fix` could edit. */
+function otherEdits(wanted: readonly Finding[], { findings }: Invocation): readonly Finding[] {
+  const known = new Set(wanted.map(({ fingerprint }) => fingerprint));
+  return findings.filter((one) => (one.suggestion ?? one.unsafeSuggestion) && !one.suppression && !known.has(one.fingerprint));
+}
+
+/** Names each finding by its file, and by its line and column as far as these must tell it from the others. */
+function placesOf(wanted: readonly Finding[], others: readonly Finding[], { root, cwd, isAsOnDisk }: Invocation): readonly string[] {
+  const places = wanted.toSorted(byPlace).map(({ location: { path: file, start } }) => {
+    const beside = others.filter(({ location }) => location.path === file);
+    const line = beside.length > 0 && isAsOnDisk(file) ? `:${start.line}` : '';
+    const column = line !== '' && beside.some(({ location }) => location.start.line === start.line) ? `:${start.column}` : '';
+    return operandOf(relative(cwd, path.join(root, file))) + line + column;
+  });
+  return [...new Set(places)];
+}
+
+/** Whether no place can tell it from a wanted finding. */
+function isReached({ location: other }: Finding, wanted: readonly Finding[], { isAsOnDisk }: Invocation): boolean {
+  return wanted.some(
+    ({ location }) => location.path === other.path && (location.start.offset === other.start.offset || !isAsOnDisk(other.path)),
+  );
 }
 
 function selectionFlags({ options: { preset, rule = [], context }, config, cwd }: Invocation): readonly string[] {

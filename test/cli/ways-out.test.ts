@@ -111,6 +111,58 @@ describe.each(['fix', 'baseline'])('the printed %s command makes the run pass', 
   });
 });
 
+describe('the printed fix command edits only the findings that fail the run', () => {
+  const beside = (name: string): string => reading(name).replace('load', name);
+  const oneLine = (text: string): string => text.replaceAll('\n', ' ');
+  const fixedIn = (root: string): readonly string[] =>
+    [...textOf(root, 'old.js').matchAll(/dev\/(\w+)', \{ signal/g)].map(([, name]) => name);
+
+  it.each([[[]], [['--no-baseline', '--new-since', 'HEAD']], [['--staged']]])('by their lines, with %j', async (flags: string[]) => {
+    const root = await adopted();
+    write(root, 'old.js', beside('first') + reading('old') + beside('last'));
+    write(root, 'a b.js', reading('a'));
+    git(root, 'add', '-A');
+    const { stdout } = await fallacies(root, 'check', ...flags);
+    expect(commandsIn(stdout, 'fix')).toEqual([`${LAUNCHER}fix 'a b.js' old.js:2 old.js:8`]);
+    expect(stdout).not.toContain('other findings');
+    expect(await fallacies(root, 'fix', 'a b.js', 'old.js:2', 'old.js:8')).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('Fixed 3 findings in 2 files. No findings left at the given lines.') as unknown,
+    });
+    expect(fixedIn(root)).toEqual(['first', 'last']);
+  });
+
+  it('by its column, if an old one shares its line', async () => {
+    const root = await adopted();
+    write(root, 'old.js', oneLine(beside('first') + reading('old')));
+    expect(await follow('fix', root)).toEqual([expect.stringMatching(/^fix old\.js:1:\d+$/)]);
+    expect(fixedIn(root)).toEqual(['first']);
+  });
+
+  it('or says that it may not, if the staged lines are not those on disk', async () => {
+    const root = await adopted();
+    write(root, 'old.js', reading('old') + beside('last'));
+    git(root, 'add', '-A');
+    write(root, 'old.js', `\n\n\n${textOf(root, 'old.js')}`);
+    const { stdout } = await fallacies(root, 'check', '--staged');
+    expect([commandsIn(stdout, 'fix'), stdout]).toEqual([
+      [`${LAUNCHER}fix old.js`],
+      expect.stringContaining('may edit other findings too'),
+    ]);
+  });
+
+  it.each([
+    ['old.js:1', 'no finding starts at old.js:1;'],
+    ['old.js:2:1', 'no finding starts at old.js:2:1;'],
+    ['.:2', 'no finding starts at .:2;'],
+    ['gone.js:2', 'there is no such path: gone.js'],
+  ])('and fix refuses %s, and writes nothing', async (place, message) => {
+    const root = await adopted();
+    expect(await fallacies(root, 'fix', 'old.js:2', place)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) as unknown });
+    expect(fixedIn(root)).toEqual([]);
+  });
+});
+
 it('names many files only where older findings must be left alone', async () => {
   const files = Object.fromEntries(Array.from({ length: 11 }, (_, index) => [`f${index}.js`, reading(`f${index}`)]));
   const root = await adopted();

@@ -17,7 +17,7 @@ export interface Decision {
   readonly exitCode: ExitCode;
 }
 
-export function decide(input: Input, { analysis, uncheckedBefore, spent }: Compared, session: Session): Decision {
+export function decide(input: Input, { analysis, whole, uncheckedBefore, spent }: Compared, session: Session): Decision {
   const { given, options, sources, index, subset } = input;
   const { context: contexts, pathPrefix, failOn } = options;
   const { root, paths, buffers } = sources;
@@ -29,7 +29,7 @@ export function decide(input: Input, { analysis, uncheckedBefore, spent }: Compa
   const isEmpty = whyEmpty !== undefined;
   const isPart = index !== undefined || buffers !== undefined || pathPrefix !== undefined;
   const incomplete = incompleteOf(analysis, { contexts, paths, isPart, uncheckedBefore });
-  const outcome = outcomeOf(analysis, options, { ...session, root, given, incomplete, isEmpty, spent });
+  const outcome = outcomeOf(analysis, options, { ...session, root, given, incomplete, isEmpty, whole, spent });
 
   const refusesInput = (isEmpty && options.failOnEmpty === true) || failsStrictInput(analysis, options.strictInput);
   const fails = outcome.failing.length > 0 || faultyComments(analysis, options).length > 0;

@@ -8,6 +8,8 @@ import { failing, failsStrictInput } from '../threshold.ts';
 import { commandsFor, hasBaselineFile } from '../ways-out.ts';
 import type { CheckOptions } from './check-options.ts';
 import { isCall } from './new-calls.ts';
+import type { SourcedAnalysis } from './snapshot-engine.ts';
+import { sourceReader } from './source-reader.ts';
 import { faultyComments } from './strict-suppressions.ts';
 
 interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'> {
@@ -16,6 +18,8 @@ interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'
   readonly given: readonly string[];
   /** What `--fail-on-empty` fails on. */
   readonly isEmpty: boolean;
+  /** Before anything was left out. */
+  readonly whole: SourcedAnalysis;
   /** The fingerprints of the findings whose entry accepts nothing, so that the baseline is no way out. */
   readonly spent: ReadonlySet<string>;
 }
@@ -46,8 +50,19 @@ export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): 
 
 function waysOutOf(options: CheckOptions, run: Run, isFiltered: boolean): Outcome['waysOut'] {
   const { baseline, newSince, staged = false, startedIn: cwd = run.io.cwd } = options;
-  const { root, config, spent } = run;
-  const commands = commandsFor({ root, cwd, given: typedPaths(options, run), config, options, isFiltered });
+  const { root, config, whole, spent } = run;
+  const isAsOnDisk = (file: string): boolean =>
+    !staged || sourceReader(root, undefined, whole.fileSystem)(file) === sourceReader(root)(file);
+  const commands = commandsFor({
+    root,
+    cwd,
+    given: typedPaths(options, run),
+    config,
+    options,
+    isFiltered,
+    findings: whole.findings,
+    isAsOnDisk,
+  });
   // A team that gates on changes alone has no use for a first baseline.
   const offersBaseline = baseline && (hasBaselineFile(root) || !(isFiltered || staged));
   const isOnlyOfComparison = (finding: Finding): boolean => newSince !== undefined && isCall(finding);

@@ -16,6 +16,7 @@ The exit code is decided by the findings that remain.
 Examples:
   fallacies fix --dry-run
   fallacies fix .
+  fallacies fix src/stock.js:12
   fallacies fix services/orders --rule require-timeout`;
 
 /** Registers `fallacies fix`. */
@@ -23,7 +24,7 @@ export function addFix(program: Command, session: Session): void {
   program
     .command('fix')
     .description('apply the suggested edits')
-    .argument('[paths...]', 'files, directories or globs to edit')
+    .argument('[paths...]', 'files, directories or globs to edit, or FILE:LINE for the findings that start there')
     .option('--rule <id>', 'fix this rule only; may be given several times', (id, ids?: string[]) => [...(ids ?? []), id])
     .option('--dry-run', 'print a diff and write nothing')
     .option('--unsafe', 'also apply edits that could fail healthy traffic or lasting work')

@@ -8,6 +8,7 @@ import { progressTo } from '../progress.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
+import { startsAt, typedPlace } from '../typed-place.ts';
 import { explainImportedVersions } from './explain-versions.ts';
 import { wrapOutline } from './wrap-prose.ts';
 
@@ -38,10 +39,7 @@ export async function explainFinding(wanted: string, given: readonly string[], {
 }
 
 function matcher(wanted: string): (finding: Finding) => boolean {
-  const place = /^(.+?):(\d+)(?::(\d+))?$/.exec(wanted);
-  if (place === null) return ({ fingerprint }) => wanted.length >= shortest && fingerprint.startsWith(wanted);
-  const [, file = '', line = '', column] = place;
-  const path = file.replace(/^\.\//, '');
-  return ({ location }) =>
-    location.path === path && location.start.line === Number(line) && (column === undefined || location.start.column === Number(column));
+  const place = typedPlace(wanted);
+  if (place === undefined) return ({ fingerprint }) => wanted.length >= shortest && fingerprint.startsWith(wanted);
+  return ({ location }) => startsAt(location, { ...place, file: place.file.replace(/^\.\//, '') });
 }

@@ -30,6 +30,8 @@ export interface FixPlan {
   /** `version` is the number of batches that had been applied when the finding was located. */
   readonly fixed: readonly { readonly finding: Finding; readonly version: number }[];
   readonly remaining: readonly Tracked[];
+  /** The findings at lines that were not chosen. They are neither edited nor counted. */
+  readonly spared: readonly Finding[];
   /** The analysis of `texts`. */
   readonly after: Results;
 }
@@ -41,6 +43,8 @@ export interface FixContext {
   readonly analyse: (texts: Texts) => Results;
   /** Judges all that a plain `check` does, since an edit can add a finding of another rule, or in another file. */
   readonly analyseAll: (texts: Texts) => Results;
+  /** Says which of the first findings to leave alone. */
+  readonly spare: (findings: readonly Finding[]) => readonly Finding[];
   /** Also apply edits with an unmet precondition. */
   readonly unsafe: boolean;
 }
@@ -58,11 +62,14 @@ const MAX_PASSES = 25;
 
 /** Repeats until no suggestion is left to try, so that a second run has nothing to do. */
 export function planFixes(context: FixContext): FixPlan {
-  const { files, analyse, unsafe } = context;
+  const { files, analyse, spare, unsafe } = context;
   const texts: Texts = new Map();
   const initial = analyse(texts);
-  const remaining = unsuppressed(initial).map((finding) => ({ finding, isNew: false }));
-  let plan: FixPlan = { texts, batches: [], fixed: [], remaining, after: initial };
+  const spared = spare(unsuppressed(initial));
+  const remaining = unsuppressed(initial)
+    .filter((finding) => !spared.includes(finding))
+    .map((finding) => ({ finding, isNew: false }));
+  let plan: FixPlan = { texts, batches: [], fixed: [], remaining, spared, after: initial };
   while (plan.batches.length < MAX_PASSES) {
     plan = reject(plan, candidatesOf(plan), ({ location: { path } }) => files.obstacle(path) ?? analysisProblem(initial, path));
     if (!unsafe) plan = reject(plan, candidatesOf(plan), ({ unsafeSuggestion: edit }) => edit && `${NEEDS_UNSAFE}: ${edit.reason}`);
@@ -96,12 +103,15 @@ function tryBatch(plan: FixPlan, batch: Batch, context: FixContext): FixPlan {
   if (reasons.size > 0) return reject(plan, batch.findings, (finding) => reasons.get(finding));
 
   const cleared = candidatesOf(plan).filter((finding) => whyNotCleared(finding, batch, after) === undefined);
-  const remaining = unsuppressed(after).map((finding) => {
-    const known = plan.remaining.find((tracked) => batch.isSameSite(tracked.finding, finding));
-    return { isNew: true, ...known, finding };
-  });
+  const spared = unsuppressed(after).filter((finding) => plan.spared.some((earlier) => batch.isSameSite(earlier, finding)));
+  const remaining = unsuppressed(after)
+    .filter((finding) => !spared.includes(finding))
+    .map((finding) => {
+      const known = plan.remaining.find((tracked) => batch.isSameSite(tracked.finding, finding));
+      return { isNew: true, ...known, finding };
+    });
   const fixed = [...plan.fixed, ...cleared.map((finding) => ({ finding, version: plan.batches.length }))];
-  return { texts, batches: [...plan.batches, batch], fixed, remaining, after };
+  return { texts, batches: [...plan.batches, batch], fixed, remaining, spared, after };
 }
 
 function applyBatch(plan: FixPlan, batch: Batch, files: SourceFiles): { texts: Texts; unparsable: ReadonlySet<string> } {

@@ -8,11 +8,11 @@ import { warnIfEmpty, whyEmptyRun } from '../empty-run.ts';
 import type { ExitCode } from '../io.ts';
 import { progressTo } from '../progress.ts';
 import { parseRuleIds } from '../rule-info.ts';
-import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { failing, type Threshold } from '../threshold.ts';
 import { commandsFor, hasBaselineFile } from '../ways-out.ts';
+import { chooseLines } from './chosen-lines.ts';
 import { describeFixes, describeIncomplete, describeScope, describeUnchecked, diffOf } from './output.ts';
 import { needingUnsafe, planFixes, type Results, type Texts } from './plan-fixes.ts';
 import { SourceFiles } from './source-files.ts';
@@ -29,7 +29,7 @@ export interface FixOptions {
 
 /** `fallacies fix`: edits and verifies in memory, then writes the files or prints their diff. */
 export async function runFix(given: readonly string[], options: FixOptions, { io, config }: Session): Promise<ExitCode> {
-  const selection = selectPaths(given, io.cwd);
+  const { paths, selection, spare } = chooseLines(given, io.cwd);
   const { root } = selection;
   const { preset, context: contexts, dryRun = false, unsafe = false } = options;
   const rules = options.rule && parseRuleIds(options.rule);
@@ -40,7 +40,7 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const analyse = analyserOf({ ...request, ...(rules && { rules }) });
   const isNarrowed = rules !== undefined || selection.paths.length > 0;
   const analyseAll = isNarrowed ? analyserOf({ ...request, paths: [] }) : analyse;
-  const plan = planFixes({ files, types, unsafe, analyse, analyseAll });
+  const plan = planFixes({ files, types, spare, unsafe, analyse, analyseAll });
   await progress.clear();
 
   if (dryRun) {
@@ -51,13 +51,25 @@ export async function runFix(given: readonly string[], options: FixOptions, { io
   const edited = [...plan.texts.keys()];
   const unchecked = edited.filter((path) => types.unchecked.has(path));
   const typeNotes = describeUnchecked(unchecked) + describeIncomplete(edited.filter((path) => types.incomplete.has(path)));
-  const left = failing(plan.after.findings, options.failOn);
+  const left = failing(
+    plan.remaining.map(({ finding }) => finding),
+    options.failOn,
+  );
   const notes = describeFixes(plan, files, dryRun, left) + typeNotes + describeScope(root, io.cwd, edited);
   await io.stdout.write(notes.replace(/.+/g, (line) => wrap(line, terminalWidth(io), '  ')));
   await io.stderr.write(toWarnings(plan.after.warnings, plan.after.notes));
   await warnIfEmpty(whyEmptyRun(plan.after, contexts, selection.paths), io);
   const incomplete = incompleteOf(plan.after, { contexts, paths: selection.paths });
-  const commands = commandsFor({ root, cwd: io.cwd, given, config, options, isFiltered: false });
+  const commands = commandsFor({
+    root,
+    cwd: io.cwd,
+    given: paths,
+    config,
+    options,
+    isFiltered: plan.spared.length > 0,
+    findings: plan.after.findings,
+    isAsOnDisk: (path) => !dryRun || !plan.texts.has(path),
+  });
   const outcome: Outcome = {
     failOn: options.failOn,
     failing: left,

@@ -5,7 +5,7 @@ import { count } from '../markdown-text.ts';
 /** The commands that apply to some failing findings. */
 export interface WaysOut {
   /** `safe` and `unsafe` count the findings that have such an edit. */
-  readonly fix?: { readonly command: string; readonly safe: number; readonly unsafe: number; readonly editsOlder: boolean } | undefined;
+  readonly fix?: { readonly command: string; readonly safe: number; readonly unsafe: number; readonly editsOthers: boolean } | undefined;
   readonly baseline?: { readonly command: string; readonly isNew: boolean } | undefined;
   /** After `fix`, which also counts the findings that the baseline accepts. */
   readonly check?: string | undefined;
@@ -40,13 +40,13 @@ export function stepsFor(findings: readonly Finding[], ways: WaysOut, place = 'i
 function fixStep(findings: number, fix: WaysOut['fix']): Step {
   const byHand = `Fix ${findings === 1 ? 'it' : 'them'} as advised.`;
   if (fix === undefined) return { text: byHand, code: [] };
-  const { command, safe, unsafe, editsOlder } = fix;
+  const { command, safe, unsafe, editsOthers } = fix;
   const more = safe > 0 && unsafe > 0 ? `, or up to ${safe + unsafe} with --unsafe` : '';
-  const older = editsOlder ? ', and may edit older findings too' : '';
+  const others = editsOthers ? ', and may edit other findings too' : '';
   const review =
     unsafe > 0 ? 'Unsafe edits can fail healthy calls, so add --dry-run to preview them' : 'Add --dry-run to preview the edits';
   return {
-    text: `${byHand} The command below closes up to ${count(safe || unsafe, 'finding')}${more}${older}. ${review}:`,
+    text: `${byHand} The command below closes up to ${count(safe || unsafe, 'finding')}${more}${others}. ${review}:`,
     code: [command],
   };
 }
