@@ -56,7 +56,7 @@ export const ENTRY_KEYS = {
   actions: ['number', 'action', 'risks', 'when', 'size', 'doneWhen', 'blocks', ...ASSIGNMENT_KEYS, ...COMMON_KEYS],
   dependencies: ['number', 'name', 'role', 'outage', 'usedBy', ...COMMON_KEYS],
   guidelines: ['rating', 'why', 'holds', 'gaps', 'risks', 'next', 'knownOutcomes', ...COMMON_KEYS],
-  imports: ['saved', 'by', 'on', 'answered'],
+  imports: ['saved', 'by', 'browser', 'on', 'answered'],
 } as const satisfies Record<Section, readonly string[]>;
 
 /** The keys of one entry: the parts of the conclusion differ. */

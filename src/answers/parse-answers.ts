@@ -185,9 +185,9 @@ class AnswersReader {
 
   #import(id: string, entry: Field): ImportEntry | undefined {
     const fields = this.#fields(entry, ENTRY_KEYS.imports);
-    const { saved = '', answered } = this.#read.texts(fields, ['saved', 'answered']);
+    const { saved = '', answered, ...origin } = this.#read.texts(fields, ['saved', 'answered', 'browser']);
     const common = this.#common(entry, fields);
-    if (isSaveTime(saved) && answered !== undefined) return { id, saved, answered, ...common };
+    if (isSaveTime(saved) && answered !== undefined) return { id, saved, answered, ...origin, ...common };
     this.#read.report(entry, 'this import needs `saved` and `answered` as `fallacies answer` wrote them; restore or delete it');
     return undefined;
   }

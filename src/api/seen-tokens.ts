@@ -25,6 +25,8 @@ const SEEN: Schema = {
     section: { enum: Object.keys(ENTRY_KEYS) },
     ids: { type: 'array', items: TEXT, minItems: 1 },
     answers: { type: 'array', items: TEXT },
+    shown: { type: 'object', additionalProperties: TEXT },
+    assigned: TEXT,
     cited: CITATIONS,
     sites: CITATIONS,
     part: { enum: SEEN_PARTS },
@@ -46,7 +48,7 @@ export function seenTokens(review: Review, root: string, citations: Citations = 
   };
 }
 
-/** The time of each chair's last file that was imported from such a page. */
+/** The time of each browser's and each chair's last file that was imported from such a page. */
 export function importTimes(review: Review, root: string): Readonly<Record<string, string>> {
   return lastImports(entriesOf(review, root), review.service);
 }

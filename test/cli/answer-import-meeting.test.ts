@@ -60,10 +60,10 @@ it('dismisses the places that the page showed, where they are now, and no new or
 
 it("keeps each place's reason, both chairs and the owner in a problem's one entry", async () => {
   const root = project();
+  await record(root, { plaintext: { owner: 'ops' } }, 'Cy');
   const files = [
     await saved(root, { [STOCK]: { dismissed: 'Public; no secret' } }),
     await saved(root, { [PRICES]: { dismissed: 'A tunnel' } }, 'Bo'),
-    await saved(root, { plaintext: { owner: 'ops' } }, 'Cy'),
   ];
   const withdrawal = await saved(root, { [PRICES]: { withdrawn: true } }, 'Bo');
   const rival = await saved(root, { [STOCK]: { dismissed: 'Mine' } }, 'Di');
@@ -170,17 +170,34 @@ it("closes a reviewer's risk with its texts, which a later file can undo", async
   expect((await reviewOf(root)).reviewerRisks).toMatchObject([{ reason: 'Long story' }]);
 });
 
+it('assigns a problem beside the dismissal of one place, but not of the last one', async () => {
+  const root = project();
+  const [stock, owner, prices] = [
+    await saved(root, { [STOCK]: { dismissed: 'Public' } }),
+    await saved(root, { plaintext: { owner: 'ops' } }, 'Cy'),
+    await saved(root, { [PRICES]: { dismissed: 'A tunnel' } }, 'Bo'),
+  ];
+  for (const file of [stock, owner]) await imported(root, file);
+  expect(await imported(root, prices, 1)).toMatch(/kept: +owner "ops", by .*\n.*\n.*assigned after the page was made/);
+  await answerBatch(root, prices, '--overwrite', PRICES);
+  expect(await openLines(root)).toEqual([]);
+});
+
 it('signs and orders files without a name, or asks for one', async () => {
   const root = project();
+  const browser = 'b0123456789abcdef';
   const [first, second] = [
-    await saved(root, { [STOCK]: { dismissed: 'One' } }, ''),
-    await saved(root, { [STOCK]: { dismissed: 'Two' } }, ''),
+    { ...(await saved(root, { [STOCK]: { dismissed: 'One' } }, '')), browser },
+    { ...(await saved(root, { [STOCK]: { dismissed: 'Two' } }, '')), browser },
   ];
+  const ofImporter = await saved(root, { [STOCK]: { dismissed: 'Three' } }, 'checkout team');
   await imported(root, first);
   await imported(root, second);
   await imported(root, first, 1);
+  await imported(root, ofImporter, 1);
+  expect((await answerBatch(root, { ...first, browser: 'a\nb' })).stderr).toContain("'browser' is damaged");
   const review = await reviewOf(root);
-  expect([review.triage, importTimes(review, root)['']]).toMatchObject([[{ dismissed: 'Two', by: 'checkout team' }], second.saved]);
+  expect([review.triage, importTimes(review, root)[browser]]).toMatchObject([[{ dismissed: 'Two', by: 'checkout team' }], second.saved]);
   writeFileSync(path.join(root, 'design-review.yml'), 'version: 1\n');
   expect((await answerBatch(root, first)).stderr).toContain('Add --by NAME');
   expect((await answerBatch(root, first, '--by', 'Di')).code).toBe(0);

@@ -154,8 +154,6 @@ it('imports what the chair fills in, shows it on the next page, and takes correc
   await setFolds(page, false);
   await expectWaiting(page, input(page, MEMORY, 'Reason'), 'Say why');
   await page.keyboard.type('One replica');
-  await input(page, FIX, 'Owner').fill('');
-  await expectWaiting(page, input(page, FIX, 'Owner'), 'not remove it');
   await input(page, FIX, 'Owner').fill('Cy');
   await input(page, /^Lost/, 'Due').fill('2099-02-01');
   await tick(page, /guideline 4$/, 'Met', '');

@@ -86,10 +86,11 @@ it('withdraws a recorded answer whose box is cleared on a later page', async () 
 });
 
 it('lets a later meeting sign the same outcome again', async () => {
-  const { run, open, box, review, save, status } = await meeting();
+  const { page, run, open, box, review, save, status } = await meeting();
   await run(['answer', '--service', 'orders', '--meeting', 'approved', '--by', 'Bo']);
   await open();
   expect(await box('Approved').isChecked()).toBe(true);
+  await page.clock.setFixedTime(Number(YEAR_2033.SOURCE_DATE_EPOCH) * 1000);
   await open(YEAR_2033);
   expect(await box('Approved').isChecked()).toBe(false);
   await box('Approved').check();

@@ -12,7 +12,14 @@ import { twoServices } from './two-services.ts';
 
 /** A meeting on the service `orders`. Its commands run in this process, unless `built` is set. */
 export async function pageMeeting(browser: Browser, chair = 'Ann', { moreCode = '', built = false } = {}) {
-  const [root, home] = [twoServices(moreCode), scratch()];
+  const root = twoServices(moreCode);
+  /** `join` opens the same review in another person's browser. */
+  const join = (name: string) => attend(browser, name, root, built);
+  return { ...(await join(chair)), join };
+}
+
+async function attend(browser: Browser, chair: string, root: string, built: boolean) {
+  const home = scratch();
   const context = await browser.newContext({ offline: true });
   onTestFinished(() => context.close());
   const page = await context.newPage();

@@ -7,7 +7,9 @@ import { hasOtherLocation, withLocation, type FileVersions } from './added-risks
 import type { Context } from './apply-request.ts';
 import type { Plan } from './change-record.ts';
 import { isInForce } from './dismissed-lines.ts';
+import { contestOf } from './dismissed-work.ts';
 import { recordedIds, type Entry } from './entries.ts';
+import { marksOfFields, merged, type Encounter } from './merged-fields.ts';
 import { askedPlaces } from './page-places.ts';
 import { takesBack, type Request, type SavedAnswer } from './request.ts';
 import { peopleOf } from './risk-signature.ts';
@@ -15,7 +17,7 @@ import { describe, SAID_KEYS } from './said.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
 import { reopensRisk, riskObstacle, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
 import { dismissesNewLine, splitDismissals, triageObstacle, triageRequest } from './saved-triage.ts';
-import { coveringRiskOf, hashOfAnswer, storedAnswer, storedParts } from './seen.ts';
+import { coveringRiskOf, hashOfAnswer, saidBy, storedAnswer, storedParts } from './seen.ts';
 import { printedId } from './subjects.ts';
 import { inTodaysCode } from './todays-code.ts';
 
@@ -25,6 +27,7 @@ export interface SavedAnswers {
   readonly by: string | undefined;
   /** The file names nobody, so `by` is whoever imports it. */
   readonly isUnsigned: boolean;
+  readonly browser: string | undefined;
   /** An ISO time. Without it, the chair's other files count as someone else's. */
   readonly saved: string | undefined;
 }
@@ -58,6 +61,9 @@ interface Compared {
   readonly isOwn: boolean;
   /** Another chair who gave the recorded answer too. */
   readonly sharedWith: string | undefined;
+  /** The answer as it can join what others have recorded since, if there is such a record and it does not contradict it. */
+  readonly joined: SavedAnswer | undefined;
+  readonly encounter: Encounter;
 }
 
 type ImportContext = Context & { readonly review: Review; readonly versionsOf: FileVersions };
@@ -68,7 +74,7 @@ const SHORT_DIGITS = 8;
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
-  { answers: given, by, saved, isUnsigned }: SavedAnswers,
+  { answers: given, by, saved, isUnsigned, browser }: SavedAnswers,
   overwrite: readonly string[],
   entries: readonly Entry[],
   context: ImportContext,
@@ -77,7 +83,9 @@ export function planImport(
   const forced = overwrite.map(shortened);
   const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, entries, context));
   const service = serviceReview?.service;
-  const history = by === undefined || saved === undefined ? undefined : new SaveHistory(entries, { by, saved, service, isUnsigned });
+  const services = review.services.map(({ name }) => name);
+  const history =
+    by === undefined || saved === undefined ? undefined : new SaveHistory(entries, { by, saved, service, isUnsigned, browser }, services);
   const open = new Set([
     ...askedPlaces(review).flatMap(({ state, ids }) => (state === 'open' ? ids : [])),
     ...(review.triage ?? []).flatMap(({ status, id }) => (status === 'stale' ? id : [])),
@@ -91,35 +99,52 @@ export function planImport(
     const subject = subjectOf((answers[index] ?? answer).seen, service);
     const stored = storedIn(entries, answer);
     const state = stateOf(stored, entries);
-    return {
-      answer,
-      subject,
-      entry: entryIn(entries, answer),
-      stored,
-      newer: stored.filter((entry, position) => hashOfAnswer(entry, entries) !== answer.seen.answers[position]),
-      isOwn: history?.wrote(subject, state) === true,
-      sharedWith: history?.sharedWith(subject, state),
-    };
+    const newer = stored.filter((entry, position) => hashOfAnswer(entry, entries) !== answer.seen.answers[position]);
+    const [isOwn, sharedWith] = [history?.wrote(subject, state) === true, history?.sharedWith(subject, state)];
+    const encounter = { answer, subject, history, said: stored[0] ? saidBy(stored[0], entries) : {} };
+    const meetsOthers = newer.length > 0 && (!isOwn || sharedWith !== undefined) && !forced.includes(idOf(answer));
+    const isOneEntry = stored.every((entry) => entry === stored[0]);
+    const joined = meetsOthers && isOneEntry ? merged(encounter) : undefined;
+    return { answer: joined ?? answer, subject, entry: entryIn(entries, answer), stored, newer, isOwn, sharedWith, joined, encounter };
   });
   // Whoever wrote the answer to a place also wrote its risk.
   const ownRisks = compared.flatMap(({ isOwn, stored }) => (isOwn ? (coveringRiskOf(stored[0], entries) ?? []) : []));
-  const decided = compared
+  const apart = compared
     .map((one) => (one.entry && ownRisks.includes(one.entry) ? { ...one, isOwn: true } : one))
     .map((one) => {
       const isForced = forced.includes(idOf(one.answer));
       return { ...one, decision: decide(one, isForced ? undefined : history, { entries, open, isForced, context }) };
     });
-  const accepted = decided.flatMap(({ decision, answer, entry, isOwn, newer }) =>
-    decision === 'record' ? { answer, entry, isKnown: isOwn || newer.length === 0 } : [],
+  const standing = apart.filter(({ decision, answer }) => decision === 'record' || (decision === 'unchanged' && !takesBack(answer)));
+  const today = { entries, review: serviceReview ?? review, citations, history };
+  const decided = apart.map((one) => {
+    const isFree = one.decision !== 'record' || forced.includes(idOf(one.answer));
+    const contest = isFree ? undefined : contestOf(one.answer, standing, today, forceOf(one.answer));
+    return { ...one, decision: contest ?? one.decision };
+  });
+  // The clock of a browser may be ahead.
+  const savedOn = [saved?.slice(0, date.length) ?? date, date].sort()[0] ?? date;
+  const accepted = decided.flatMap(({ decision, answer, entry, isOwn, newer, joined }) =>
+    decision === 'record'
+      ? {
+          answer: answer.verdict ? { ...answer, on: savedOn } : answer,
+          entry,
+          isKnown: isOwn || newer.length === 0 || joined !== undefined,
+        }
+      : [],
   );
   const byId = groupBy(decided, ({ answer }) => idOf(answer));
-  const markIn = (after: readonly Entry[], { answer, subject, isOwn, decision }: (typeof decided)[number]): Mark => {
+  const markIn = (after: readonly Entry[], { answer, subject, isOwn, decision, joined }: (typeof decided)[number]): Mark => {
     const state = stateOf(storedIn(after, answer), after);
+    // What several people wrote is no longer one chair's to replace.
+    if (decision === 'record' && joined) return { subject, result: 'agreed', state };
     if (decision === 'record' || (decision === 'unchanged' && isOwn)) return { subject, result: 'wrote', state };
     return decision === 'unchanged' && !takesBack(answer)
       ? { subject, result: 'agreed', state }
       : (history?.markOf(subject) ?? { subject });
   };
+  const isNews = ({ decision, subject }: (typeof decided)[number]): boolean =>
+    decision === 'record' || (decision === 'unchanged' && history?.markOf(subject)?.result === undefined);
   const isChairsAlone = (risk: Entry): boolean => {
     const covers = entries.filter(({ values }) => values.risk === risk.id);
     const written = [risk, ...covers].flatMap((entry) =>
@@ -143,7 +168,7 @@ export function planImport(
   return {
     requests: requestsFor(accepted, entries, context, isChairsAlone),
     unchanged: [...byId].flatMap(([id, parts]) => (parts.every(({ decision }) => decision === 'unchanged') ? id : [])),
-    conflicts: decided.flatMap(({ answer, entry, stored, decision }): Conflict | [] => {
+    conflicts: decided.flatMap(({ encounter: { answer }, entry, stored, decision }): Conflict | [] => {
       if (typeof decision === 'string') return [];
       const { kept = stored[0], advice } = decision;
       const place = (answer.seen.cited ?? answer.seen.sites)?.[0];
@@ -154,7 +179,7 @@ export function planImport(
     finish: (after) =>
       history?.withImport(
         after,
-        decided.map((one) => markIn(after, one)),
+        decided.flatMap((one) => [markIn(after, one), ...marksOfFields(one.encounter, isNews(one))]),
         date,
       ) ?? after,
   };
@@ -189,6 +214,10 @@ function idOf({ ids: [id = ''] }: SavedAnswer): string {
   return shortened(id);
 }
 
+function forceOf(answer: SavedAnswer): string {
+  return `import again with --overwrite ${idOf(answer)}`;
+}
+
 /** The id of a dismissal can end in a fingerprint, or in a path that is not safe in a command to copy. */
 function shortened(id: string): string {
   return id.replace(/(?<=@).*[^\w./:-].*/s, (place) => hash([place], SHORT_DIGITS)).replace(/[^:@]+$/, printedId);
@@ -203,7 +232,7 @@ interface Today {
 }
 
 function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, isForced, context }: Today): Decision {
-  const { answer, subject, stored, newer, isOwn, sharedWith } = compared;
+  const { answer, subject, stored, newer, isOwn, sharedWith, joined } = compared;
   const differs = (entry: Entry | undefined): boolean => !agrees(answer, entry && saidBy(entry, entries), context.date);
   // A withdrawal takes back only what the chair saved, which may never have been recorded.
   const mayBeTheirs = newer.some((entry) => entry !== undefined && (entry.values.by ?? compared.entry?.values.by) === answer.by);
@@ -215,11 +244,13 @@ function decide(compared: Compared, history: SaveHistory | undefined, { entries,
   if (!stored.some(differs) && (!renews || isRepeated)) return 'unchanged';
   const obstacle = obstacleTo(answer, compared.entry, context);
   if (obstacle !== undefined) return { advice: obstacle };
-  const force = `import again with --overwrite ${idOf(answer)}`;
+  const force = forceOf(answer);
   if (history?.isSuperseded(subject)) return { advice: `A file that you saved later replaces this answer. To bring it back, ${force}` };
   if (isRepeated) return { advice: `The record was changed after this file was imported. To undo that, ${force}` };
   const theirs = newer.find((entry) => entry && differs(entry));
-  if (theirs === undefined || isForced || (isOwn && sharedWith === undefined)) return 'record';
+  // Another person's withdrawal is an answer too.
+  const isContested = theirs !== undefined || (newer.includes(undefined) && sharedWith !== undefined && !isOwn);
+  if (!isContested || isForced || joined || (isOwn && sharedWith === undefined)) return 'record';
   const cause = isOwn ? `${sharedWith ?? ''} gave that answer too` : 'It was answered after the page was made';
   return { kept: theirs, advice: `${cause}. To replace that answer, ${force}` };
 }
@@ -270,15 +301,6 @@ function requestsFor(
     ({ seen }) => [seen?.section, seen?.ids].join(),
   );
   return [...requests.filter(({ remove }) => !remove), ...[...removals.values()].map(([first]) => first)];
-}
-
-/** An entry in the keys of a saved answer. */
-function saidBy(entry: Entry, entries: readonly Entry[]): EntryValues {
-  if (entry.section !== 'hotspots') return entry.values;
-  const { answer, why = '', ...rest } = entry.values;
-  if (answer === 'yes') return { ...rest, dismissed: why };
-  const risk = coveringRiskOf(entry, entries);
-  return risk ? { ...rest, ...risk.values } : entry.values;
 }
 
 function agrees(answer: SavedAnswer, said: EntryValues | undefined, date: string): boolean {

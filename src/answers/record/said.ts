@@ -1,6 +1,5 @@
 /** What an entry says, in words for the person whose answer meets it. */
 import type { EntryValues } from '../index.ts';
-import type { SavedAnswer } from './request.ts';
 
 export const SAID_KEYS = [
   'dismissed',
@@ -20,7 +19,7 @@ export const SAID_KEYS = [
 /** With those for which the page has no box. */
 const PRINTED_KEYS = [...SAID_KEYS, 'text', 'holds', 'gaps', 'next', 'decided', 'ticket'] as const;
 
-export function describe(said: EntryValues | SavedAnswer): string {
+export function describe(said: Omit<EntryValues, 'places' | 'also'>): string {
   const labels: Readonly<Record<string, string>> = { dismissed: 'fine', title: 'risk', verdict: 'outcome' };
   const parts = PRINTED_KEYS.flatMap((key) => (said[key] ? `${labels[key] ?? key} "${said[key]}"` : []));
   if ('reopen' in said) parts.unshift('reopened');

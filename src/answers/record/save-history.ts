@@ -16,7 +16,9 @@ export interface Save {
   readonly saved: string;
   readonly service: string | undefined;
   /** The file named nobody, so `by` is whoever imported it. */
-  readonly isUnsigned?: boolean;
+  readonly isUnsigned: boolean;
+  /** A random id of the browser that holds the page's input. Files up to 0.17.0 lack it. */
+  readonly browser: string | undefined;
 }
 
 export interface Mark {
@@ -25,7 +27,14 @@ export interface Mark {
   readonly state?: string | undefined;
 }
 
-interface PastMark extends Mark, Pick<Save, 'by' | 'saved'> {}
+type Origin = Omit<Save, 'service'>;
+
+interface PastMark extends Mark, Origin {}
+
+interface Import extends Origin {
+  readonly entry: Entry;
+  readonly marks: readonly Mark[];
+}
 
 const DIGITS = 8;
 const SIGNS = { wrote: '+', agreed: '=' } as const;
@@ -43,15 +52,22 @@ export function stateOf(stored: readonly (Entry | undefined)[], entries: readonl
   return hash(said, DIGITS);
 }
 
+/** Signed files are known by their name. An unsigned one is the same person's only as another file from its browser. */
+function isSamePerson(a: Origin, b: Origin): boolean {
+  if (!a.isUnsigned && !b.isUnsigned) return a.by === b.by;
+  return a.browser === b.browser && (a.browser !== undefined || a.saved === b.saved);
+}
+
 export class SaveHistory {
   readonly #save: Save;
+  readonly #services: readonly (string | undefined)[];
   readonly #marks: ReadonlyMap<string, readonly PastMark[]>;
 
-  constructor(entries: readonly Entry[], save: Save) {
+  /** `services` are those whose pages may have been imported. */
+  constructor(entries: readonly Entry[], save: Save, services: readonly string[]) {
     this.#save = save;
-    const marks = importsIn(entries).flatMap(({ values: { by = '', saved = '' }, marks: own }) =>
-      own.map((mark) => ({ ...mark, by, saved })),
-    );
+    this.#services = [undefined, save.service, ...services];
+    const marks = importsIn(entries, this.#services).flatMap((one) => one.marks.map((mark) => ({ ...one, ...mark })));
     this.#marks = groupBy(
       marks.sort((a, b) => Number(a.saved > b.saved) - Number(a.saved < b.saved)),
       ({ subject }) => subject,
@@ -68,6 +84,11 @@ export class SaveHistory {
     return this.#own(subject).find(({ saved }) => saved === this.#save.saved);
   }
 
+  /** Whether any of the chair's files answered it. */
+  hasAnswered(subject: string): boolean {
+    return this.#own(subject).length > 0;
+  }
+
   /** Whether the record is as one of the chair's files left it. */
   wrote(subject: string, state: string): boolean {
     return this.#own(subject).some((mark) => mark.result === 'wrote' && mark.state === state);
@@ -75,51 +96,61 @@ export class SaveHistory {
 
   /** Whether a file of another chair changed or repeated it. */
   isTouchedByOthers(subject: string): boolean {
-    return (this.#marks.get(subject) ?? []).some(({ by, result }) => by !== this.#save.by && result !== undefined);
+    return (this.#marks.get(subject) ?? []).some((mark) => !isSamePerson(mark, this.#save) && mark.result !== undefined);
   }
 
   /** Another chair whose last answer is the one in the record. */
   sharedWith(subject: string, state: string): string | undefined {
-    const last = new Map(this.#marks.get(subject)?.map((mark) => [mark.by, mark]));
-    return [...last.values()].find((mark) => mark.by !== this.#save.by && mark.state === state)?.by;
+    const marks = this.#marks.get(subject) ?? [];
+    const isLast = (mark: PastMark): boolean => marks.findLast((other) => isSamePerson(other, mark)) === mark;
+    const shared = marks.find((mark) => mark.state === state && !isSamePerson(mark, this.#save) && isLast(mark));
+    return shared && (shared.isUnsigned ? 'Someone else' : shared.by);
   }
 
   /** The entries with this import, and without the chair's imports that later ones have made needless. */
   withImport(entries: readonly Entry[], marks: readonly Mark[], date: string): readonly Entry[] {
-    const { by, saved } = this.#save;
+    const { by, saved, browser } = this.#save;
     const id = idOf(this.#save);
     const answered = marks.map(({ subject, result, state }) => subject + (result ? SIGNS[result] + (state ?? '') : '')).join(' ');
     const earlier = entries.find((entry) => entry.section === 'imports' && entry.id === id);
     if (marks.length === 0 || earlier?.values.answered === answered) return entries;
-    const all = [...entries.filter((entry) => entry !== earlier), entryOf('imports', id, { saved, by, on: date, answered })];
-    const own = importsIn(all).filter(({ values }) => values.by === by);
-    const needless = own.filter(({ values: { saved: time = '' }, marks: ofImport }) => {
-      const later = own.flatMap((other) => ((other.values.saved ?? '') > time ? other.marks : []));
-      return ofImport.every(({ subject, result }) => later.some((mark) => mark.subject === subject && (mark.result ?? !result)));
+    const all = [...entries.filter((entry) => entry !== earlier), entryOf('imports', id, { saved, by, browser, on: date, answered })];
+    const own = importsIn(all, this.#services).filter((one) => isSamePerson(one, this.#save));
+    const needless = own.filter((one) => {
+      const later = own.flatMap((other) => (other.saved > one.saved && isSamePerson(one, other) ? other.marks : []));
+      return one.marks.every(({ subject, result }) => later.some((mark) => mark.subject === subject && (mark.result ?? !result)));
     });
-    return all.filter((entry) => entry.section !== 'imports' || !needless.some((one) => one.id === entry.id));
+    return all.filter((entry) => !needless.some((one) => one.entry === entry));
   }
 
   #own(subject: string): readonly PastMark[] {
-    return (this.#marks.get(subject) ?? []).filter(({ by }) => by === this.#save.by);
+    return (this.#marks.get(subject) ?? []).filter((mark) => isSamePerson(mark, this.#save));
   }
 }
 
-/** The time of each chair's last file that was imported from the page of this service. A file without a name also counts under ''. */
+/** The time of the last file that was imported from the page of this service: by its browser, and by its name or '' if it has no browser. */
 export function lastImports(entries: readonly Entry[], service: string | undefined): Readonly<Record<string, string>> {
-  const times = importsIn(entries).flatMap(({ id, values: { by = '', saved = '' } }) => {
-    const names = id === idOf({ by, saved, service, isUnsigned: true }) ? [by, ''] : id === idOf({ by, saved, service }) ? [by] : [];
-    return names.map((name) => [saved, name] as const);
-  });
-  return Object.fromEntries(times.sort().map(([saved, by]) => [by, saved]));
+  const times = importsIn(entries, [service])
+    .filter((one) => one.entry.id === idOf({ ...one, service }))
+    .flatMap(({ by, saved, browser, isUnsigned }) =>
+      (isUnsigned ? [browser ?? ''] : [by, browser ?? by]).map((key) => [saved, key] as const),
+    );
+  return Object.fromEntries(times.sort().map(([saved, key]) => [key, saved]));
 }
 
-function idOf({ by, saved, service, isUnsigned }: Save): string {
-  return `save-${hash([by, saved, service, ...(isUnsigned ? [''] : [])], DIGITS)}`;
+function idOf({ by, saved, service, isUnsigned, browser }: Save): string {
+  return `save-${hash([by, saved, service, ...(isUnsigned ? [''] : []), ...(browser === undefined ? [] : [browser])], DIGITS)}`;
 }
 
-function importsIn(entries: readonly Entry[]): readonly (Entry & { readonly marks: readonly Mark[] })[] {
-  return entries.filter(({ section }) => section === 'imports').map((entry) => ({ ...entry, marks: marksIn(entry.values.answered ?? '') }));
+/** Only the id of an entry tells that its file was unsigned. */
+function importsIn(entries: readonly Entry[], services: readonly (string | undefined)[]): readonly Import[] {
+  return entries
+    .filter(({ section }) => section === 'imports')
+    .map((entry) => {
+      const { by = '', saved = '', browser, answered = '' } = entry.values;
+      const isUnsigned = services.some((service) => entry.id === idOf({ by, saved, browser, service, isUnsigned: true }));
+      return { entry, by, saved, browser, isUnsigned, marks: marksIn(answered) };
+    });
 }
 
 function marksIn(answered: string): readonly Mark[] {

@@ -1,10 +1,11 @@
 /** What a page showed of each thing that its form can answer. An import compares it with the record of today. */
 import { namesFingerprint, type Citation, type Review } from '../../../checklist/index.ts';
 import { hash, type Citations } from '../../citations/index.ts';
-import { GUIDELINE_IDS, namesFinding, type Section } from '../index.ts';
+import { GUIDELINE_IDS, namesFinding, type EntryValues, type Section } from '../index.ts';
 import { dismissedLines, lineToday } from './dismissed-lines.ts';
 import { entryOf, recordedIds, type Entry } from './entries.ts';
 import { askedPlaces, citePlace, currentId, riskDefaults, type RiskDefaults } from './page-places.ts';
+import { SAID_KEYS } from './said.ts';
 import { offeredIn, recordedDismissal } from './seen-dismissals.ts';
 
 /** The `assignment` of an entry of `triage`, its whole `dismissal`, or that of some `lines`; or a risk that is `added` on the page. */
@@ -16,6 +17,10 @@ export interface Seen {
   readonly ids: readonly [string, ...string[]];
   /** For each id, or each of the `lines`, `hashOfAnswer` at that time. */
   readonly answers: readonly string[];
+  /** `hashOfText` of each text of that answer, if all ids have the same one. Pages up to 0.17.0 lack it. */
+  readonly shown?: Readonly<Record<string, string>>;
+  /** Of a problem that can be dismissed: `hashOfAnswer` of its owner and due date, if it has any. */
+  readonly assigned?: string;
   /** Of a place: the code of each id. */
   readonly cited?: readonly Citation[];
   readonly risk?: RiskDefaults;
@@ -26,19 +31,24 @@ export interface Seen {
 }
 
 const HASH_DIGITS = 12;
+const TEXT_DIGITS = 8;
 
 /** Takes the id of a place, a guideline (`G4`) or a risk, `meeting`, `added`, `dismiss:` with a problem, or `dismissal:` or `closure:` with an entry. */
 export function seenIn(review: Review, entries: readonly Entry[], citations: Citations): (id: string) => Seen {
   const places = new Map(askedPlaces(review).map((place) => [place.id, place]));
   const offered = offeredIn(review, citations);
-  const withAnswers = (seen: Omit<Seen, 'answers'>): Seen => ({
-    ...seen,
-    answers: storedParts(seen, entries, review, citations).map((entry) => hashOfAnswer(entry, entries)),
-  });
+  const withAnswers = (seen: Omit<Seen, 'answers'>): Seen => {
+    const stored = storedParts(seen, entries, review, citations);
+    const answers = stored.map((entry) => hashOfAnswer(entry, entries));
+    const said = stored[0] && !seen.sites && new Set(answers).size === 1 ? saidBy(stored[0], entries) : undefined;
+    const shown = said && Object.fromEntries(SAID_KEYS.flatMap((key) => (said[key] ? [[key, hashOfText(said[key])]] : [])));
+    return { ...seen, answers, ...(shown && { shown }) };
+  };
   return (id) => {
     const [kind, name] = id.split(/:(.*)/s);
     if (kind === 'dismiss' && name) {
-      const seen = { section: 'triage', ...offered(name) } as const;
+      const [assigned] = withAnswers(assignmentOf(problemOf(id))).answers;
+      const seen = { section: 'triage', ...offered(name), ...(assigned && { assigned }) } as const;
       return seen.part === 'lines' ? { ...seen, answers: [] } : withAnswers(seen);
     }
     if (kind === 'dismissal' && name)
@@ -55,9 +65,18 @@ function subjectOf(id: string, { reviewerRisks, hotspotAnswers }: Review): Pick<
   if (id === 'meeting') return { section: 'conclusion', ids: [id] };
   if (GUIDELINE_IDS.includes(id)) return { section: 'guidelines', ids: [id] };
   const origin = reviewerRisks?.find((risk) => risk.id === id)?.origin;
-  if (origin === undefined) return { section: 'triage', ids: [id], part: 'assignment' };
+  if (origin === undefined) return assignmentOf(id);
   if (origin !== 'hotspot') return { section: origin === 'risk' ? 'risks' : 'answers', ids: [id] };
   return { section: 'hotspots', ids: [hotspotAnswers?.find(({ fingerprint }) => namesFingerprint(id, fingerprint))?.fingerprint ?? id] };
+}
+
+export function assignmentOf(problem: string): Pick<Seen, 'section' | 'ids' | 'part'> {
+  return { section: 'triage', ids: [problem], part: 'assignment' };
+}
+
+/** `no-timeout` in `dismiss:no-timeout@src/a.ts:4`. Empty for any other id. */
+export function problemOf(id: string): string {
+  return /^dismiss:([^@]+)/.exec(id)?.[1] ?? '';
 }
 
 export function storedAnswer(section: Section, id: string, entries: readonly Entry[], review: Review): Entry | undefined {
@@ -87,6 +106,20 @@ export function storedParts(
 
 export function coveringRiskOf(entry: Entry | undefined, entries: readonly Entry[]): Entry | undefined {
   return entries.find(({ section, id }) => section === 'risks' && id === entry?.values.risk);
+}
+
+/** An entry in the keys of a saved answer. */
+export function saidBy(entry: Entry, entries: readonly Entry[]): EntryValues {
+  if (entry.section !== 'hotspots') return entry.values;
+  const { answer, why = '', ...rest } = entry.values;
+  if (answer === 'yes') return { ...rest, dismissed: why };
+  const risk = coveringRiskOf(entry, entries);
+  return risk ? { ...rest, ...risk.values } : entry.values;
+}
+
+/** Empty for no text. */
+export function hashOfText(text: string | undefined): string {
+  return text ? hash([text], TEXT_DIGITS) : '';
 }
 
 /** Changes with what the entry or its risk says, and with who said it. */

@@ -34,6 +34,7 @@ interface Content {
   };
   readonly by?: string;
   readonly saved?: string;
+  readonly browser?: string;
   readonly entries: readonly SavedEntry[];
 }
 
@@ -62,6 +63,7 @@ const CONTENT: Schema = {
     },
     by: TEXT,
     saved: TEXT,
+    browser: TEXT,
     entries: { type: 'array', items: ENTRY },
   },
 };
@@ -71,9 +73,11 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
   if (typeof json !== 'object' || json === null || !['page', 'entries'].some((key) => Object.hasOwn(json, key))) return undefined;
   const problems = violations(CONTENT, json).map(({ message }) => message);
   if (problems.length > 0) throw new InputError(`the saved answers cannot be read: ${problems.join('; ')}`);
-  const { page, by: named = '', saved, entries } = json as Content;
+  const { page, by: named = '', saved, browser, entries } = json as Content;
   if (saved !== undefined && !isSaveTime(saved))
     throw new InputError(`the saved answers cannot be read: 'saved' must be a time such as 2027-01-31T09:30:00.000Z`);
+  if (browser !== undefined && !/^b[\da-f]{16}$/.test(browser))
+    throw new InputError(`the saved answers cannot be read: 'browser' is damaged; save them from the page again`);
   const isUnsigned = named.trim() === '';
   const chair = (isUnsigned ? author() : named)?.normalize().trim();
   if (!chair && saved !== undefined && entries.length > 0)
@@ -83,7 +87,17 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
     return answerOf(entry, chair);
   });
   const { repository, service, ...code } = page;
-  return { repository, service, code, hasScope: saved !== undefined, by: chair, isUnsigned, saved: saved ?? timeInName(fileName), answers };
+  return {
+    repository,
+    service,
+    code,
+    hasScope: saved !== undefined,
+    by: chair,
+    isUnsigned,
+    browser,
+    saved: saved ?? timeInName(fileName),
+    answers,
+  };
 }
 
 /** 0.9.0 put the time only there. */

@@ -4,7 +4,7 @@ import { change } from './answers.ts';
 import { findSlots, focusField } from './field-view.ts';
 import { data, fields } from './page-data.ts';
 import { edits } from './storage.ts';
-import { DEFAULT_SEVERITY } from './values.ts';
+import { DEFAULT_SEVERITY, randomDigits } from './values.ts';
 import { button, withData } from './widgets.ts';
 
 const cards = new Map<string, HTMLElement>();
@@ -16,8 +16,7 @@ function addField(id: string): number {
 }
 
 export function addRisk(guideline: string): void {
-  const digits = [...crypto.getRandomValues(new Uint8Array(4))].map((byte) => byte.toString(16).padStart(2, '0'));
-  const id = `added-g${guideline}-${digits.join('')}`;
+  const id = `added-g${guideline}-${randomDigits(4)}`;
   addField(id);
   change(`added ${id}`, { choice: 'risk', severity: DEFAULT_SEVERITY });
   focusField(`added ${id}`);

@@ -1,9 +1,9 @@
 /** Turns what the chair does into edits. */
 import type { Field, Values } from '../../form/model.ts';
-import type { Edit } from './edit.ts';
+import { changedNames, type Edit } from './edit.ts';
 import { data, fields, prefilled } from './page-data.ts';
-import { edits, state, store } from './storage.ts';
-import { isBlank, isSame, labelOf, severityOf } from './values.ts';
+import { edits, refused, state, store } from './storage.ts';
+import { isBlank, isSame, labelOf, namesOf, severityOf, textOf } from './values.ts';
 
 type Listener = (keys: readonly string[]) => void;
 
@@ -54,8 +54,19 @@ function apply(key: string, changes: Values): readonly string[] {
 
 function setEdit(key: string, field: Field, values: Values): void {
   const { kind, id } = field;
-  const { sent, seen = field.seen } = edits.get(key) ?? {};
-  const edit: Edit = { kind, id, label: labelOf(field), seen, values, sent, corrects: Boolean(sent), removes: removesRecord(key, values) };
+  const { sent, seen, base } = edits.get(key) ?? { seen: field.seen, base: prefilled(key) };
+  refused.delete(key);
+  const edit: Edit = {
+    kind,
+    id,
+    label: labelOf(field),
+    seen,
+    values,
+    base,
+    sent,
+    corrects: Boolean(sent),
+    removes: removesRecord(key, values),
+  };
   if (sent || !isSame(kind, values, prefilled(key))) edits.set(key, kind === 'outcome' ? { ...edit, listed: data.listed } : edit);
   else edits.delete(key);
 }
@@ -75,15 +86,21 @@ export function untick(key: string, choice: string): void {
   change(key, !recorded.choice || recorded.choice === choice ? { choice: '' } : { why: '', ...recorded });
 }
 
-/** The chair has seen what changed since the edit was begun. */
+/** The chair has seen what changed since the edit was begun. An input that the chair left alone takes what is recorded now. */
 export function keep(key: string): void {
-  const [edit, field] = [edits.get(key), fields.get(key)];
-  if (edit && field) edits.set(key, { ...edit, seen: field.seen, removes: removesRecord(key, edit.values) });
+  const [edit, field, base] = [edits.get(key) ?? refused.get(key), fields.get(key), prefilled(key)];
+  if (edit === undefined || field === undefined) return;
+  const hasSameChoice = textOf(edit.values, 'choice') === textOf(base, 'choice');
+  const untouched = hasSameChoice ? namesOf(edit.kind, edit.values).filter((name) => !changedNames(edit).includes(name)) : [];
+  const values = { ...edit.values, ...Object.fromEntries(untouched.map((name) => [name, base[name]])) };
+  edits.set(key, { ...edit, savedAt: undefined, values, base, seen: field.seen, removes: removesRecord(key, values) });
+  refused.delete(key);
   commit([key]);
 }
 
 export function discard(key: string): void {
   edits.delete(key);
+  refused.delete(key);
   unstored.delete(key);
   commit([key]);
 }

@@ -1,7 +1,7 @@
 /** Judges an edit: whether it is complete, can be saved, or has reached the record. */
 import type { InputName, Kind, Values } from '../../form/model.ts';
-import { data, fields, lastImport, prefilled } from './page-data.ts';
-import { isBlank, isCorrection, isSame, namesOf, severityOf, textOf } from './values.ts';
+import { data, fields, prefilled } from './page-data.ts';
+import { isBlank, isCorrection, namesOf, severityOf, textOf } from './values.ts';
 
 /** The input of one field that differs from the record, or from a saved file. Browsers hold edits of earlier releases, so only add keys. */
 export interface Edit {
@@ -11,6 +11,8 @@ export interface Edit {
   /** That of the page on which it was begun. */
   readonly seen: string;
   readonly values: Values;
+  /** What the field showed on that page. */
+  readonly base?: Values | undefined;
   /** It clears the box of a recorded answer. */
   readonly removes?: boolean;
   /** Of an outcome: what its page listed. */
@@ -20,7 +22,7 @@ export interface Edit {
   /** It was changed after a save, so it stays until the record has a file with that change. */
   readonly corrects?: boolean;
   /** When its last change was first saved. */
-  readonly savedAt?: string;
+  readonly savedAt?: string | undefined;
 }
 
 export interface Lack {
@@ -32,6 +34,12 @@ export const keyOf = ({ kind, id }: Edit): string => `${kind} ${id}`;
 
 /** The code or the record has changed since it was begun. */
 export const isOutdated = (edit: Edit): boolean => edit.seen !== fields.get(keyOf(edit))?.seen;
+
+/** The inputs that the chair has changed, with those that an earlier file gave. */
+export function changedNames(edit: Edit): readonly InputName[] {
+  const { kind, values, sent = [], base = isOutdated(edit) ? {} : prefilled(keyOf(edit)) } = edit;
+  return namesOf(kind, values).filter((name) => sent.includes(name) || textOf(completed(edit), name) !== textOf(base, name));
+}
 
 /** Its values, with the title and the severity that a place's risk takes if it has none. */
 export function completed(edit: Edit): Values {
@@ -58,34 +66,37 @@ function requestFor(edit: Edit, name: InputName): string {
   if (name === 'title') return 'Say what can go wrong.';
   if (kind === 'risk') return values.choice === 'fixed' ? '' : `Say why this risk is ${textOf(values, 'choice')}.`;
   if (kind === 'dismiss' || kind === 'dismissal') return 'Say why this is no problem.';
-  if (kind === 'place' || kind === 'added') return name === 'why' ? 'Say why this is fine.' : '';
-  const before = prefilled(keyOf(edit));
-  return values.choice === before.choice && before[name] ? `This page can replace "${textOf(before, name)}", but not remove it.` : '';
+  return kind === 'place' && name === 'why' ? 'Say why this is fine.' : '';
 }
 
 /** The import keeps a complete answer to a place that is gone. */
 export function canSave(edit: Edit): boolean {
-  const { kind, values, removes } = edit;
+  const { kind, removes } = edit;
   const key = keyOf(edit);
-  if (!fields.has(key) && isBlank(kind, values)) return !removes;
+  if (!fields.has(key) && isWithdrawal(edit)) return !removes;
   return !lackOf(edit) && (fields.has(key) || kind === 'dismiss' || (kind === 'place' && !data.recorded[key]));
 }
 
-/** The browser can forget it. */
-export function isRecorded(edit: Edit, chair: string): boolean {
-  const { kind, values, removes, corrects, savedAt } = edit;
+/** The browser can forget it. `isImported` says that a file with its last change was imported. */
+export function isRecorded(edit: Edit, isImported: boolean): boolean {
+  const { kind, values, removes, corrects } = edit;
   const entry = data.recorded[keyOf(edit)];
-  const isImported = savedAt !== undefined && lastImport(chair) >= savedAt;
-  if (corrects && !isImported) return false;
+  if (!isImported && (corrects || (fields.has(keyOf(edit)) && lackOf(edit)))) return false;
+  // The record may have gained or changed what the chair left alone. It keeps a location in another form.
+  const isKept = (name: InputName): boolean => name === 'location' || textOf(completed(edit), name) === textOf(entry?.values ?? {}, name);
+  if (kind === 'assignment') return (isImported && isWithdrawal(edit)) || changedNames(edit).every(isKept);
   if (isBlank(kind, values)) return !removes || !entry;
   if (kind === 'dismiss') return isDismissed(edit, isImported);
   if (isCorrection(kind) && values.choice) return !entry;
   if (kind === 'added' && isImported) return true;
   if (!entry || (entry.isOpen && !isOutdated(edit) && !isImported)) return false;
   if (kind === 'dismissal' && isImported) return hasReason(entry.values, values);
-  // The record may have gained what the chair left blank. It keeps a location in another form.
-  const given = Object.entries(completed(edit)).filter(([name, value]) => name !== 'location' && (value !== '' || !isOutdated(edit)));
-  return isSame(kind, { ...entry.values, ...Object.fromEntries(given) }, entry.values);
+  return textOf(values, 'choice') === textOf(entry.values, 'choice') && changedNames(edit).every(isKept);
+}
+
+/** It is blank, and takes back no more than an earlier file gave, or a whole recorded answer. */
+export function isWithdrawal(edit: Edit): boolean {
+  return isBlank(edit.kind, edit.values) && (edit.kind !== 'assignment' || changedNames({ ...edit, sent: [] }).length === 0);
 }
 
 /** One entry joins the reasons of several places. */

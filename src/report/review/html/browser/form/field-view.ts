@@ -1,7 +1,7 @@
 /** Shows a field wherever it stands: its boxes in `[data-field]`, and its inputs in `[data-inputs]`. */
 import type { Field, InputName, Values } from '../../form/model.ts';
 import { all, create, unfold } from '../dom.ts';
-import { discard, keep, valuesOf } from './answers.ts';
+import { discard, keep, untick, valuesOf } from './answers.ts';
 import { completed, isOutdated, lackOf, type Edit, type Lack } from './edit.ts';
 import { data, fields } from './page-data.ts';
 import { edits } from './storage.ts';
@@ -53,15 +53,16 @@ export function showField(key: string): void {
     // A due date is given in the action table.
     const shown = names.filter((name) => isOpen && (only ? name === only : name !== 'due'));
     if (slot.dataset.field === undefined) showInputs(slot, key, field, shown);
-    else showBoxes(slot, values, !isOpen && names.length > 0 && (field.risk && fields.has(field.risk) ? field.risk : key));
+    else showBoxes(slot, key, !isOpen && names.length > 0 && (field.risk && fields.has(field.risk) ? field.risk : key));
     if (slot.hasChildNodes()) Object.assign(slot, { role: 'group', ariaLabel: labelOf(field) });
   }
 }
 
 /** `edited` is the key of the field that the Edit button opens. */
-function showBoxes(slot: HTMLElement, { choice }: Values, edited: string | false): void {
+function showBoxes(slot: HTMLElement, key: string, edited: string | false): void {
+  const { choice } = valuesOf(key);
   for (const box of slot.querySelectorAll('input')) Object.assign(box, { disabled: false, checked: box.value === choice });
-  slot.querySelector('button')?.remove();
+  for (const earlier of all('button', slot)) earlier.remove();
   if (edited === false) return;
   const open = (): void => {
     opened.add(edited);
@@ -69,6 +70,13 @@ function showBoxes(slot: HTMLElement, { choice }: Values, edited: string | false
     focusField(edited);
   };
   slot.append(button('Edit', open, 'as-link'));
+  // A recorded risk has a box for that.
+  if (!choice || choice === 'risk') return;
+  const withdraw = (): void => {
+    untick(key, choice);
+    focusField(key, slot);
+  };
+  slot.append(button('Withdraw', withdraw, 'as-link'));
 }
 
 function showInputs(slot: HTMLElement, key: string, field: Field, names: readonly InputName[]): void {

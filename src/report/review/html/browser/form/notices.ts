@@ -1,14 +1,15 @@
-/** Says what is saved, what waits, and what was entered for a place that is gone. */
+/** Says what is saved, what waits, what an import left out, and what was entered for a place that is gone. */
 import { all, create } from '../dom.ts';
-import { discard } from './answers.ts';
-import { canSave, completed, lackOf } from './edit.ts';
+import { discard, keep } from './answers.ts';
+import { canSave, completed, lackOf, type Edit } from './edit.ts';
 import { focusField } from './field-view.ts';
-import { fields } from './page-data.ts';
+import { data, fields } from './page-data.ts';
 import { toSave } from './saved-file.ts';
-import { edits, state } from './storage.ts';
-import { describe } from './values.ts';
+import { edits, refused, state } from './storage.ts';
+import { describe, isBlank } from './values.ts';
 import { button, fill } from './widgets.ts';
 
+const conflicts = create('div', { id: 'conflicts', className: 'form-notice' });
 const leftovers = create('div', { id: 'leftovers', className: 'form-notice' });
 const waiting = create('div', { id: 'waiting', className: 'form-notice' });
 const status = create('div', { role: 'status' });
@@ -21,7 +22,7 @@ const answers = (count: number): string => (count === 1 ? '1 answer' : `${count}
 const waits = (count: number): string => `${answers(count)} ${count === 1 ? 'waits' : 'wait'} on this page, incomplete and not saved.`;
 
 export function placeNotices(): void {
-  document.querySelector('#form-notices')?.append(leftovers, waiting);
+  document.querySelector('#form-notices')?.append(conflicts, leftovers, waiting);
   document.body.append(panel);
   panel.addEventListener('keydown', ({ key }) => {
     if (key === 'Escape') close();
@@ -52,6 +53,39 @@ function waitingItems(): readonly HTMLElement[] {
     };
     return create('li', {}, create('a', { href: '#waiting', onclick }, edit.label), ' ', create('strong', {}, lack.message));
   });
+}
+
+function showConflicts(): void {
+  const items = [...refused].map(([key, edit]) => {
+    const decision = (label: string, decide: (key: string) => void): HTMLElement =>
+      button(label, () => {
+        decide(key);
+        (conflicts.querySelector('button') ?? all('[data-saves]')[0])?.focus();
+      });
+    const isAsked = fields.has(key);
+    const recorded = isAsked ? recordedInstead(edit) : 'This page no longer asks for it.';
+    const decisions = [...(isAsked ? [decision('Keep mine', keep)] : []), decision('Discard mine', discard)];
+    return create(
+      'li',
+      {},
+      edit.label,
+      ' Yours: ',
+      create('strong', {}, describe(edit.kind, completed(edit))),
+      `. ${recorded} `,
+      ...decisions,
+    );
+  });
+  const fate = items.length === 1 ? 'is in conflict with the record, and does' : 'are in conflict with the record, and do';
+  const summary = `${answers(items.length)} of yours ${fate} not count. This page shows and counts what is recorded.`;
+  conflicts.hidden = items.length === 0;
+  fill(conflicts, create('p', {}, summary), create('ul', {}, ...items));
+}
+
+/** A dismissal has no record of its own yet, but meets the assignment of its problem. */
+function recordedInstead(edit: Edit): string {
+  const [kind, id] = edit.kind === 'dismiss' ? (['assignment', /:([^@]*)/.exec(edit.id)?.[1]] as const) : [edit.kind, edit.id];
+  const values = data.recorded[`${kind} ${id ?? ''}`]?.values ?? {};
+  return isBlank(kind, values) ? 'Nothing is recorded.' : `Recorded: ${describe(kind, values)}.`;
 }
 
 function showLeftovers(): void {
@@ -90,6 +124,7 @@ export function showNotices(isOpen: boolean): void {
   const items = waitingItems();
   waiting.hidden = items.length === 0;
   fill(waiting, create('p', {}, `${waits(items.length)} An answer is saved once it is complete.`), create('ul', {}, ...items));
+  showConflicts();
   showLeftovers();
   const unstored = state.isStored ? '' : ' This browser keeps no input: save before you leave the page.';
   fill(status, ...savingWords(isOpen), items.length > 0 ? ` ${waits(items.length)}` : '', unstored);

@@ -23,7 +23,7 @@ export function prefilled(key: string): Values {
   return { ...values, ...(isOpen && { choice: '' }) };
 }
 
-/** When the last of this chair's files that the record has was saved. */
-export function lastImport(chair: string): string {
-  return new Map(Object.entries(data.imported)).get(chair.normalize().trim()) ?? '';
+/** When the last file that the record has from this browser or chair was saved. */
+export function lastImport(from: string): string {
+  return new Map(Object.entries(data.imported)).get(from.normalize().trim()) ?? '';
 }

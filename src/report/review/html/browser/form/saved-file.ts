@@ -1,28 +1,25 @@
 /** Writes the file that `fallacies answer --import` reads. */
-import type { InputName } from '../../form/model.ts';
 import { create } from '../dom.ts';
-import { canSave, completed, isOutdated, keyOf, type Edit } from './edit.ts';
-import { data, lastImport, prefilled } from './page-data.ts';
+import { canSave, changedNames, completed, isOutdated, isWithdrawal, keyOf, type Edit } from './edit.ts';
+import { data, lastImport } from './page-data.ts';
 import { edits, state, store } from './storage.ts';
-import { givenNames, isBlank, isCorrection, namesOf, RISK_OUTCOMES, textOf } from './values.ts';
+import { givenNames, isCorrection, namesOf, randomDigits, RISK_OUTCOMES, textOf } from './values.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
 
 export const toSave = (): readonly Edit[] => [...edits.values()].filter(canSave);
 
 function inputsOf(edit: Edit): Entry {
-  const { kind, sent = [] } = edit;
-  const values = completed(edit);
-  const isNews = (name: InputName): boolean =>
-    kind !== 'assignment' || sent.includes(name) || textOf(values, name) !== textOf(prefilled(keyOf(edit)), name);
-  const given = givenNames(kind, values).filter(isNews);
-  const cleared = namesOf(kind, values).filter((name) => sent.includes(name) && !given.includes(name));
+  const { kind } = edit;
+  const [values, changed] = [completed(edit), changedNames(edit)];
+  const given = givenNames(kind, values).filter((name) => kind !== 'assignment' || changed.includes(name));
+  const cleared = changed.filter((name) => !given.includes(name));
   return { ...Object.fromEntries(given.map((name) => [name, textOf(values, name)])), ...(cleared.length > 0 && { cleared }) };
 }
 
 function contentOf(edit: Edit): Entry {
   const { kind, values, removes, listed } = edit;
-  if (isBlank(kind, values)) return removes ? { remove: true } : { withdrawn: true };
+  if (isWithdrawal(edit)) return removes ? { remove: true } : { withdrawn: true };
   // An earlier file may have reopened the risk, so a cleared box states its outcome again.
   if (kind === 'closure')
     return values.choice ? { reopen: true, ...inputsOf(edit) } : { outcome: values.outcome, why: values.why, expires: values.expires };
@@ -62,10 +59,11 @@ export function save(): void {
   // The import orders a chair's files by this time, so it grows even if the clock is set back.
   const earlier = [state.saved ?? '', lastImport(state.by)].map((time) => Date.parse(time) + 1 || 0);
   const saved = new Date(Math.max(Date.now(), ...earlier)).toISOString();
-  const text = asciiJson({ page: data.page, by: state.by.trim(), saved, entries: entriesOf(complete) });
+  state.browser ??= `b${randomDigits(8)}`;
+  const text = asciiJson({ page: data.page, by: state.by.trim(), browser: state.browser, saved, entries: entriesOf(complete) });
   for (const edit of complete) {
-    const sent = [...new Set([...(edit.sent ?? []), ...givenNames(edit.kind, completed(edit))])];
-    edits.set(keyOf(edit), { savedAt: saved, ...edit, sent });
+    const sent = [...new Set([...(edit.sent ?? []), ...changedNames(edit)])];
+    edits.set(keyOf(edit), { ...edit, savedAt: edit.savedAt ?? saved, sent });
   }
   state.saved = saved;
   // Under a name that is taken, the browser would choose another, and the command would read the older file.

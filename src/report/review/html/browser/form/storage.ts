@@ -1,10 +1,12 @@
 /** Keeps the chair's input in the browser until the record has it. */
 import { isRecorded, keyOf, type Edit } from './edit.ts';
-import { data } from './page-data.ts';
+import { data, lastImport } from './page-data.ts';
 import { givenNames } from './values.ts';
 
 interface Stored {
   by: string;
+  /** Made at the first save. It tells this browser's unsigned files from other people's. */
+  browser?: string | undefined;
   /** The name of the saved file, until the input changes again. */
   file?: string | undefined;
   /** The time of the last save. */
@@ -17,24 +19,31 @@ export const state: Stored & { isStored: boolean } = { by: '', isStored: true };
 /** By the key of the field. */
 export const edits = new Map<string, Edit>();
 
+/** The edits that an import has left out. The fields and the counts show the record instead, until the chair decides. */
+export const refused = new Map<string, Edit>();
+
 export function load(): void {
   try {
     const stored = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}') as Partial<Stored & { edits: Record<string, Edit> }>;
-    const { by = '', file, saved } = stored;
-    const left = Object.values(stored.edits ?? {}).filter((edit) => !isRecorded(edit, by));
+    const { by = '', browser, file, saved } = stored;
     edits.clear();
-    // 0.9.0 noted only that all input was saved.
-    for (const edit of left) edits.set(keyOf(edit), file && !saved ? { ...edit, sent: givenNames(edit.kind, edit.values) } : edit);
-    Object.assign(state, { by, file, saved });
+    refused.clear();
+    for (const edit of Object.values(stored.edits ?? {})) {
+      const isImported = edit.savedAt !== undefined && lastImport(browser ?? by) >= edit.savedAt;
+      if (isRecorded(edit, isImported)) continue;
+      // 0.9.0 noted only that all input was saved.
+      (isImported ? refused : edits).set(keyOf(edit), file && !saved ? { ...edit, sent: givenNames(edit.kind, edit.values) } : edit);
+    }
+    Object.assign(state, { by, browser, file, saved });
   } catch {
     state.isStored = false;
   }
 }
 
 export function store(): void {
-  const { by, file, saved } = state;
+  const { by, browser, file, saved } = state;
   try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify({ by, file, saved, edits: Object.fromEntries(edits) }));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify({ by, browser, file, saved, edits: Object.fromEntries([...refused, ...edits]) }));
     state.isStored = true;
   } catch {
     state.isStored = false;

@@ -13,6 +13,8 @@ export const RISK_OUTCOMES: Readonly<Record<string, { readonly outcome: string; 
 
 export const isDate = (name: string): boolean => name === 'due' || name === 'expires';
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const randomDigits = (bytes: number): string =>
+  [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 export const plain = (text: string): string => text.replaceAll('`', '');
 export const labelOf = ({ where, text }: Field): string => plain(where ? `${where} ${text}` : text);
 

@@ -1,0 +1,181 @@
+import type { Browser, Page } from 'playwright-core';
+import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { answersText } from '../support/answer-project.ts';
+import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
+import { pageMeeting } from '../support/page-meeting.ts';
+
+let browser: Browser;
+
+beforeAll(async () => {
+  if (isBrowserMissing) return undefined;
+  browser = await launchChromium();
+  return () => browser.close();
+});
+beforeEach(skipWithoutBrowser);
+
+const WORK = 'assignment no-timeout';
+const field = (page: Page, key: string) => page.locator(`[data-field^="${key}"]`).first();
+const input = (page: Page, key: string, name: string) => page.locator(`[data-inputs^="${key}"] [name=${name}]`).first();
+const press = (page: Page, key: string, name: string) => field(page, key).getByRole('button', { name }).click();
+
+async function choose(page: Page, key: string, name: string, words = '') {
+  await field(page, key).getByRole('checkbox', { name, exact: true }).click();
+  if (words !== '') await page.locator(`[data-inputs^="${key}"] textarea`).first().fill(words);
+}
+
+/** Two people who give no name open the same page, each in a browser of their own. */
+async function twoPeople() {
+  const ann = await pageMeeting(browser, '');
+  return { ann, bo: await ann.join('') };
+}
+
+it('takes two unsigned files for two people, and tells the one who lost', async () => {
+  const { ann, bo } = await twoPeople();
+  await choose(ann.page, 'place', 'Risk', 'Seats are oversold');
+  await input(ann.page, 'place', 'severity').selectOption('critical');
+  await choose(bo.page, 'place', 'Fine', 'One writer');
+  await choose(bo.page, 'rating G1', 'Met');
+  expect([(await ann.run(await ann.save())).code, (await bo.run(await bo.save())).code]).toEqual([0, 1]);
+
+  await ann.open();
+  await bo.open();
+  const counts = (page: Page) => page.locator('#open-work, #open-critical, #open-hotspots, #meter').allInnerTexts();
+  expect(await counts(bo.page)).toEqual(await counts(ann.page));
+  expect(await bo.page.innerText('#open-critical')).toContain('1 critical');
+  expect([await ann.page.isVisible('#conflicts'), await bo.status()]).toEqual([false, '']);
+  await bo.page.reload();
+  expect(await bo.page.innerText('#opening #conflicts')).toMatch(/1 answer of yours is in conflict[^]+One writer[^]+Seats are oversold/);
+  expect(await seriousViolations(bo.page)).toEqual([]);
+
+  await bo.page.locator('#conflicts').getByRole('button', { name: 'Keep mine' }).click();
+  expect([await bo.page.isVisible('#conflicts'), await bo.status()]).toEqual([false, '1 answer to save.']);
+  expect((await bo.run(await bo.save())).code).toBe(0);
+  expect(await ann.review()).toMatchObject({ hotspotAnswers: [{ why: 'One writer' }], closedRisks: [{ what: 'Seats are oversold' }] });
+});
+
+it.each(['assignment', 'dismissal'])('keeps the %s that is imported first, and shows the other as a conflict', async (first) => {
+  const { ann, bo } = await twoPeople();
+  await input(ann.page, WORK, 'owner').fill('shipping');
+  await choose(bo.page, 'dismiss dismiss:no-timeout', 'Dismiss', 'The proxy ends requests');
+  const [winner, loser] = first === 'assignment' ? [ann, bo] : [bo, ann];
+  expect([(await winner.run(await winner.save())).code, (await loser.run(await loser.save())).code]).toEqual([0, 1]);
+  await loser.open();
+  const notice = await loser.page.innerText('#conflicts');
+  expect(notice).toMatch(first === 'assignment' ? /The proxy ends requests\. Recorded: Shipping/ : /Shipping\. This page no longer asks/);
+  expect(await input(loser.page, WORK, 'owner').isVisible()).toBe(first === 'assignment');
+  if (first === 'assignment') {
+    await loser.page.getByRole('button', { name: 'Keep mine' }).click();
+    expect((await loser.run(await loser.save())).code).toBe(0);
+  } else await loser.page.getByRole('button', { name: 'Discard mine' }).click();
+  await loser.open();
+  expect([await loser.page.isVisible('#conflicts'), await loser.status()]).toEqual([false, '']);
+});
+
+it('merges an owner with a date, and lets each person change or withdraw only their own', async () => {
+  const { ann, bo } = await twoPeople();
+  const send = async (person: typeof bo, name: string, value: string) => {
+    await input(person.page, WORK, name).fill(value);
+    const { code } = await person.run(await person.save());
+    const [{ owner, due } = { owner: undefined, due: undefined }] = (await ann.review()).triage ?? [];
+    return [code, owner, due];
+  };
+  expect(await send(ann, 'owner', 'shipping')).toEqual([0, 'shipping', undefined]);
+  expect(await send(bo, 'due', '2099-01-31')).toEqual([0, 'shipping', '2099-01-31']);
+  // The page advises this after an unsigned file.
+  await ann.page.getByLabel('Chair').fill('Ann');
+  expect(await send(ann, 'owner', 'platform')).toEqual([0, 'platform', '2099-01-31']);
+  expect(await send(bo, 'due', '')).toEqual([0, 'platform', undefined]);
+  expect(await send(bo, 'due', '2099-02-01')).toEqual([0, 'platform', '2099-02-01']);
+
+  for (const person of [ann, bo]) await person.open();
+  expect([await ann.status(), await bo.status(), await ann.page.isVisible('#conflicts')]).toEqual(['', '', false]);
+  expect(await send(ann, 'owner', 'web')).toEqual([0, 'web', '2099-02-01']);
+  expect(await send(bo, 'due', '2099-03-01')).toEqual([0, 'web', '2099-03-01']);
+  expect(await send(bo, 'owner', 'ops')).toEqual([1, 'web', '2099-03-01']);
+});
+
+it("does not undo one person's withdrawal for another's correction", async () => {
+  const { ann, bo } = await twoPeople();
+  await ann.run(['answer', '--service', 'orders', 'G1', '--rating', 'met', '--why', 'Seen']);
+  for (const person of [ann, bo]) await person.open();
+  await press(ann.page, 'rating G1', 'Withdraw');
+  await choose(bo.page, 'rating G1', 'Partly');
+  expect([(await ann.run(await ann.save())).code, (await bo.run(await bo.save())).code]).toEqual([0, 1]);
+  expect((await ann.review()).guidelines[0].rating).toBeUndefined();
+});
+
+it('withdraws an owner, a date, a reason, a rating and a Fine, also across a reload', async () => {
+  const { page, run, save, open, status, review, root } = await pageMeeting(browser);
+  const record = async () => {
+    await page.reload();
+    expect((await run(await save())).code).toBe(0);
+    await open();
+    expect([await status(), await page.isVisible('#conflicts')]).toEqual(['', false]);
+    return review();
+  };
+  await input(page, WORK, 'owner').fill('shipping');
+  await input(page, WORK, 'due').fill('2099-01-31');
+  const place = await field(page, 'place').getAttribute('data-field');
+  await choose(page, place, 'Fine', 'One writer');
+  await choose(page, 'rating G1', 'Met', 'All timed');
+  await choose(page, 'rating G2', 'Partly');
+  await choose(page, 'outcome', 'Approved', 'Good enough');
+  await record();
+
+  await input(page, WORK, 'due').fill('');
+  await press(page, place, 'Withdraw');
+  await press(page, 'rating G2', 'Withdraw');
+  for (const key of ['rating G1', 'outcome']) {
+    await press(page, key, 'Edit');
+    await input(page, key, 'why').fill('');
+  }
+  expect(await status()).toBe('5 answers to save.');
+  expect(await record()).toMatchObject({
+    triage: [{ owner: 'shipping' }],
+    progress: { rated: 1, places: { settled: 0 } },
+    conclusion: { meeting: { verdict: 'approved' } },
+  });
+  expect(answersText(root)).not.toMatch(/2099-01-31|One writer|All timed|Good enough/);
+
+  await input(page, WORK, 'owner').fill('');
+  await record();
+  expect(answersText(root)).not.toContain('shipping');
+});
+
+it('withdraws the owner and date of a risk', async () => {
+  const { page, run, save, open, status, review } = await pageMeeting(browser);
+  await choose(page, 'place', 'Risk', 'Seats are oversold');
+  await input(page, 'place', 'owner').fill('ops');
+  await input(page, 'place', 'due').fill('2099-01-31');
+  await run(await save());
+  await open();
+  for (const label of ['Owner', 'Due']) await page.locator('#actions [data-kind=risk]').getByLabel(label).fill('');
+  await page.reload();
+  expect((await run(await save())).code).toBe(0);
+  await open();
+  const [{ what, owner, due }] = (await review()).reviewerRisks;
+  expect([what, owner, due, await status()]).toEqual(['Seats are oversold', undefined, undefined, '']);
+});
+
+it('keeps an answer that waits, even if someone else has answered meanwhile', async () => {
+  const { ann, bo } = await twoPeople();
+  await choose(ann.page, 'place', 'Fine');
+  await input(ann.page, WORK, 'owner').fill('shipping');
+  await input(ann.page, WORK, 'due').press('1');
+  await choose(bo.page, 'place', 'Fine', 'One writer');
+  await bo.run(await bo.save());
+  await ann.open();
+  expect([await ann.status(), await input(ann.page, WORK, 'owner').inputValue()]).toEqual([
+    expect.stringContaining('2 answers wait'),
+    'shipping',
+  ]);
+});
+
+it('dates the outcome by its save, and not by its import', async () => {
+  const { page, run, save, open, status, review } = await pageMeeting(browser);
+  await page.clock.setFixedTime('2026-01-01T12:00:00Z');
+  await choose(page, 'outcome', 'Approved');
+  await run(await save());
+  await open();
+  expect([(await review()).conclusion.meeting.on, await status()]).toEqual(['2026-01-01', '']);
+});
