@@ -76,7 +76,7 @@ it.each<[string, () => unknown]>([
   ['a check', () => vi.spyOn(checks, 'quorums').mockImplementation(fail)],
 ])('makes a fault in %s a blind spot of the review', async (_, inject) => {
   inject();
-  const { findings, blindSpots = [] } = buildReview(await analyse({ root: repository() }));
+  const { findings, blindSpots } = buildReview(await analyse({ root: repository() }));
   const faults = blindSpots.filter(({ kind }) => kind === 'internal fault');
   expect(findings).toMatchObject([{ rule: 'require-timeout' }]);
   expect(faults).toHaveLength(1);

@@ -269,7 +269,7 @@ describe('the default', () => {
 
   it("works in ESLint's RuleTester, whose files are not on disk", () => {
     const linking = vi.spyOn(Revision.prototype, 'brokenIn');
-    for (const [id, rule] of Object.entries(plugin.rules)) new RuleTester().run(id, rule as never, { valid: ['let one;'], invalid: [] });
+    for (const [id, rule] of Object.entries(plugin.rules)) new RuleTester().run(id, rule, { valid: ['let one;'], invalid: [] });
     const code = 'await fetch(`https://stock.example/${id}`, options());\nfunction options() { return {}; }';
     new RuleTester().run('require-timeout', plugin.rules['require-timeout'] as never, {
       valid: [{ code: "await fetch('https://stock.example/items', { signal: AbortSignal.timeout(5000) });", options: [{ max: 6000 }] }],
