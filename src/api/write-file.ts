@@ -1,158 +1,90 @@
 /** Writes the user's files. A write that fails leaves the old content whole and no new file, and throws the system's error. */
 import { randomUUID } from 'node:crypto';
-import {
-  accessSync,
-  closeSync,
-  constants,
-  fchmodSync,
-  fchownSync,
-  fstatSync,
-  fsyncSync,
-  ftruncateSync,
-  lstatSync,
-  openSync,
-  readFileSync,
-  readlinkSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-  writeSync,
-  type Stats,
-} from 'node:fs';
+import * as fs from 'node:fs';
 import path from 'node:path';
 
-/** The user may not do it, or the file system has no such operation. */
-const REFUSALS = new Set(['EACCES', 'EPERM', 'EINVAL', 'ENOSYS', 'ENOTSUP']);
-/** A file that is mounted by itself, as in a container, cannot be renamed over. Its directory may be read-only. */
-const MOUNT_ERRORS = new Set(['EBUSY', 'EROFS', 'EXDEV']);
-/** Where `/dev/stdout` and its like lead. */
-const DESCRIPTORS = /^\/(?:dev|proc\/.+)\/fd$/;
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+/** They lead to whatever the shell has opened, which may be a regular file. */
+const DESCRIPTORS = /^\/(?:dev\/(?:std|fd\/)|proc\/)/;
+
+const ignore = (): undefined => undefined;
 
 type Content = string | Buffer;
-
-interface ReplaceOptions {
-  /** Fails if the owner or mode cannot be kept. By default, a user who may not give files away becomes the owner. */
-  readonly mustKeepOwner?: boolean;
-}
 
 /** New content that is complete on disk, beside the file that it will replace. */
 export interface StagedFile {
   readonly commit: () => void;
-  /** Must be called in the end, whether or not the content was committed. */
+  /** Must be called before the next `await`, whether or not the content was committed. */
   readonly cleanUp: () => void;
 }
 
 /** Fails if the file exists. */
-export function createFile(file: string, content: Content): void {
-  writeNew(file, content, undefined, {});
+export function createFile(file: string, content: Content, mode?: number): void {
+  holdOffSignals();
+  try {
+    fs.writeFileSync(file, content, { flag: 'wx', mode, flush: true });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') fs.rmSync(file, { force: true });
+    throw error;
+  }
 }
 
 /** Creates or replaces the file in one step, so a reader sees the old content or the new. Keeps symbolic links, mode and owner. */
-export function replaceFile(file: string, content: Content, options: ReplaceOptions = {}): void {
-  const staged = stageFile(file, content, options);
+export function replaceFile(file: string, content: Content): void {
+  const { commit, cleanUp } = stageFile(file, content);
   try {
-    staged.commit();
+    commit();
   } finally {
-    staged.cleanUp();
+    cleanUp();
   }
 }
 
-/** The first half of `replaceFile`, for a caller that replaces several files or none. */
-export function stageFile(file: string, content: Content, options: ReplaceOptions = {}): StagedFile {
-  const old = statSync(file, { throwIfNoEntry: false });
+/** The first half of `replaceFile`. Without `mustKeepOwner`, a user who may not give files away becomes the owner. */
+export function stageFile(file: string, content: Content, { mustKeepOwner = false } = {}): StagedFile {
+  const old = fs.statSync(file, { throwIfNoEntry: false });
   const target = followLinks(file);
   const temporary = path.join(path.dirname(target), `.fallacies-${randomUUID()}.tmp`);
-  writeNew(temporary, content, old, options);
-  return { commit: () => renameSync(temporary, target), cleanUp: () => rmSync(temporary, { force: true }) };
-}
-
-/** Writes to a path that the user chose, which works wherever the shell's `>` does: it may be a device, a pipe or a hard link. */
-export function writeOutput(file: string, content: Content): void {
-  const old = statSync(file, { throwIfNoEntry: false });
-  if (old === undefined) replaceFile(file, content);
-  else if (!old.isFile() || DESCRIPTORS.test(path.dirname(followLinks(file)))) writeFileSync(file, content);
-  else if (old.nlink > 1) overwrite(file, content);
-  else replaceOrOverwrite(file, content);
-}
-
-function replaceOrOverwrite(file: string, content: Content): void {
-  // A rename asks only for the permission of the directory.
-  accessSync(file, constants.W_OK);
+  const cleanUp = (): void => fs.rmSync(temporary, { force: true });
+  createFile(temporary, content, old?.mode);
   try {
-    replaceFile(file, content, { mustKeepOwner: true });
+    if (old !== undefined) copyOwnerAndMode(temporary, old);
   } catch (error) {
-    if (!REFUSALS.has(codeOf(error)) && !MOUNT_ERRORS.has(codeOf(error))) throw error;
-    overwrite(file, content);
-  }
-}
-
-/** Unlike `realpath`, follows a link to a missing file and stops at a descriptor. Call `stat` first, which throws for a cycle. */
-function followLinks(file: string): string {
-  if (lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return file;
-  const directory = realpathSync(path.dirname(file));
-  if (DESCRIPTORS.test(directory)) return path.join(directory, path.basename(file));
-  const link = readlinkSync(file);
-  // `path.resolve` would cancel a `..` against a name before it, which may be another link.
-  const parent = path.isAbsolute(link) ? path.dirname(link) : `${directory}${path.sep}${path.dirname(link)}`;
-  return followLinks(path.join(realpathSync.native(parent), path.basename(link)));
-}
-
-function writeNew(file: string, content: Content, old: Stats | undefined, options: ReplaceOptions): void {
-  const descriptor = openSync(file, 'wx', old?.mode);
-  try {
-    try {
-      // Unlike `writeSync`, this continues after a short write, and so meets the error.
-      writeFileSync(descriptor, Buffer.from(content));
-      if (old !== undefined) copyOwnerAndMode(descriptor, old, options);
-      ifAllowed(() => fsyncSync(descriptor));
-    } finally {
-      closeSync(descriptor);
+    if (mustKeepOwner) {
+      cleanUp();
+      throw error;
     }
-  } catch (error) {
-    rmSync(file, { force: true });
-    throw error;
   }
+  return { commit: () => fs.renameSync(temporary, target), cleanUp };
 }
 
-function copyOwnerAndMode(descriptor: number, { uid, gid, mode }: Stats, { mustKeepOwner }: ReplaceOptions): void {
-  const attempt = mustKeepOwner ? (step: () => void): void => step() : ifAllowed;
-  const created = fstatSync(descriptor);
-  // A member of the group may set it without being allowed to set the owner.
-  if (created.gid !== gid) attempt(() => fchownSync(descriptor, created.uid, gid));
-  if (created.uid !== uid) attempt(() => fchownSync(descriptor, uid, gid));
-  // The umask reduced the mode given at creation, and a change of owner clears the set-id bits.
-  if (fstatSync(descriptor).mode !== mode) attempt(() => fchmodSync(descriptor, mode));
+/** Writes to a path that the user chose, which may be a device or a pipe. */
+export function writeOutput(file: string, content: Content): void {
+  const old = fs.statSync(file, { throwIfNoEntry: false });
+  // A rename asks only for the permission of the directory.
+  if (old !== undefined) fs.accessSync(file, fs.constants.W_OK);
+  if (old?.isFile() === false || DESCRIPTORS.test(file)) fs.writeFileSync(file, content);
+  else replaceFile(file, content);
 }
 
-/** Writes in place. The file is shortened last, so the old bytes still have their room if they must be put back. */
-function overwrite(file: string, content: Content): void {
-  const [before, after] = [readFileSync(file), Buffer.from(content)];
-  const descriptor = openSync(file, 'r+');
-  let written = 0;
-  try {
-    while (written < after.length) written += writeSync(descriptor, after, written, after.length - written, written);
-    ifAllowed(() => fsyncSync(descriptor));
-    ftruncateSync(descriptor, after.length);
-  } catch (error) {
-    ftruncateSync(descriptor, before.length);
-    // The writes above named their position, so the descriptor is still at the start.
-    writeFileSync(descriptor, before.subarray(0, written));
-    throw error;
-  } finally {
-    closeSync(descriptor);
-  }
+/** Unlike `realpath`, follows a link to a missing file. Call `stat` first, which throws for a cycle. */
+function followLinks(file: string): string {
+  if (fs.existsSync(file)) return fs.realpathSync.native(file);
+  if (fs.lstatSync(file, { throwIfNoEntry: false }) === undefined) return file;
+  return followLinks(path.resolve(fs.realpathSync.native(path.dirname(file)), fs.readlinkSync(file)));
 }
 
-function ifAllowed(step: () => void): void {
-  try {
-    step();
-  } catch (error) {
-    if (!REFUSALS.has(codeOf(error))) throw error;
-  }
+/** The step that is most often refused comes last: a member of a group may set the group, but not the owner. */
+function copyOwnerAndMode(file: string, { mode, uid, gid }: fs.Stats): void {
+  const created = fs.statSync(file);
+  if (created.mode !== mode) fs.chmodSync(file, mode);
+  if (created.gid !== gid) fs.chownSync(file, created.uid, gid);
+  if (created.uid !== uid) fs.chownSync(file, uid, gid);
 }
 
-function codeOf(error: unknown): string {
-  return (error as NodeJS.ErrnoException).code ?? '';
+/** Lets the synchronous work around a write finish despite Ctrl-C, so that no temporary file stays behind. */
+function holdOffSignals(): void {
+  if (process.listeners('SIGINT').includes(ignore)) return;
+  for (const signal of SIGNALS) process.on(signal, ignore);
+  // A signal that came meanwhile is delivered between these two turns of the event loop.
+  setImmediate(() => setImmediate(() => SIGNALS.forEach((signal) => process.off(signal, ignore))));
 }

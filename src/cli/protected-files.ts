@@ -19,8 +19,6 @@ const INPUT_KEYS = new Set(
   containerDefinitions apps bindings`.split(/\s+/),
 );
 const JSON_REPORT = /"(?:tool|driver)":\s*\{\s*"name":\s*"fallacies"|^\[\s*(?:\]|\{[^{}]*"check_name")/;
-const DOCUMENT_REPORT = /^(?:<!doctype html>[^]*<title>[^<]*design review|#+ (?:.*design review|fallacies))/i;
-const LINE_REPORT = /^(?:No findings|\d+ (?:critical|high|medium|low)\b|::(?:error|warning|notice) |\S+:\d+:\d+:? )/m;
 
 /** Why the file must be kept, as a clause. `inputs` are files that the command reads. Devices and pipes are never protected. */
 export function whyProtected(file: string, inputs: readonly string[]): string | undefined {
@@ -38,9 +36,7 @@ export function whyProtected(file: string, inputs: readonly string[]): string | 
   const head = text.slice(0, 2000);
   if (/^[[{]/.test(head) && JSON_REPORT.test(head)) return undefined;
   if (hasInputKeys(text)) return 'answers, settings, a baseline or a manifest';
-  if (names.some((name) => CONFIGURATION.test(name))) return 'a configuration file';
-  // The other names of a hard link cannot be looked up.
-  return stats.nlink > 1n && !DOCUMENT_REPORT.test(head) && !LINE_REPORT.test(text) ? 'a hard link to a file that is no report' : undefined;
+  return names.some((name) => CONFIGURATION.test(name)) ? 'a configuration file' : undefined;
 }
 
 function hasInputKeys(text: string): boolean {

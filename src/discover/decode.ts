@@ -1,27 +1,35 @@
-import { isAscii, isUtf8 } from 'node:buffer';
+import { isUtf8 } from 'node:buffer';
 
 export type Decoded =
   | { readonly text: string; /** Line of the first byte that is no UTF-8. */ readonly invalidAt?: number }
   /** It is no source text. */
   | { readonly refused: string };
 
-const BINARY: Decoded = { refused: 'it is a binary file' };
+const UTF16_MARKS: Readonly<Record<string, string>> = { fffe: 'utf-16le', feff: 'utf-16be' };
+// eslint-disable-next-line no-control-regex -- those that no text has: all but white space, zero and escape
+const CONTROL_CHARACTER = /[\x01-\x08\x0e-\x1a\x1c-\x1f]/;
+const MAX_SHARE_OF_ZEROS = 0.1;
 
-/** The text of a source file, without byte-order mark. */
-export function decodeSource(bytes: Buffer): Decoded {
-  if (utf16Encoding(bytes) !== undefined) return { text: decodeText(bytes) };
-  if (isBinary(bytes, STRAY)) return BINARY;
-  // Most sources are, and are read faster as that.
-  const ascii = isAscii(bytes);
-  const text = stripMark(bytes.toString(ascii ? 'latin1' : 'utf8'));
-  if (isMarkup(text)) return { refused: 'it is an XML document' };
-  if (ascii || isUtf8(bytes)) return { text };
-  return { text, invalidAt: text.slice(0, text.indexOf('\uFFFD')).split('\n').length };
+const utf16Of = (bytes: Buffer): string | undefined => UTF16_MARKS[bytes.toString('hex', 0, 2)];
+
+/** The text of any file, without its byte-order mark: UTF-8, unless the mark says UTF-16. */
+export function decodeText(bytes: Buffer): string {
+  return new TextDecoder(utf16Of(bytes)).decode(bytes);
 }
 
 /** The text of a file that is cited and not analysed, so it may be of any kind that is not binary. */
 export function decodeCited(bytes: Buffer): Decoded {
-  return utf16Encoding(bytes) === undefined && isBinary(bytes, Infinity) ? BINARY : { text: decodeText(bytes) };
+  const text = decodeText(bytes);
+  return utf16Of(bytes) === undefined && isBinary(text) ? { refused: 'it is a binary file' } : { text };
+}
+
+export function decodeSource(bytes: Buffer): Decoded {
+  const decoded = decodeCited(bytes);
+  if ('refused' in decoded) return decoded;
+  const { text } = decoded;
+  if (isMarkup(text)) return { refused: 'it is an XML document' };
+  if (isUtf8(bytes) || utf16Of(bytes) !== undefined) return decoded;
+  return { text, invalidAt: text.slice(0, text.indexOf('\uFFFD')).split('\n').length };
 }
 
 /** Whether the text is an XML or HTML document, whatever its name: Qt's translations end in `.ts`. */
@@ -29,36 +37,8 @@ export function isMarkup(text: string): boolean {
   return /^\s*<(\?xml|!DOCTYPE)\b/i.test(text.slice(0, 200));
 }
 
-/** A stray zero has more than so many other bytes beside it. */
-const AMONG = 10;
-/** So many, in a text that is one otherwise: somebody separates the parts of a key with the character itself, and not with an escape. */
-const STRAY = 8;
-
-function isBinary(bytes: Buffer, mostZeros: number): boolean {
-  return bytes.includes(0) && !hasStrayZeros(bytes, mostZeros);
-}
-
-function hasStrayZeros(bytes: Buffer, most: number): boolean {
-  let count = 0;
-  for (let at = bytes.indexOf(0); at !== -1; at = bytes.indexOf(0, at + 1)) if (++count > most) return false;
-  return (
-    count * AMONG <= bytes.length &&
-    isUtf8(bytes) &&
-    bytes.every((byte) => byte === 0 || byte >= 0x20 || (byte >= 0x09 && byte <= 0x0d) || byte === 0x1b)
-  );
-}
-
-/** The text of a settings file, manifest or other data file: UTF-8, or UTF-16 with its byte-order mark. */
-export function decodeText(bytes: Buffer): string {
-  const encoding = utf16Encoding(bytes);
-  return encoding === undefined ? stripMark(bytes.toString('utf8')) : new TextDecoder(encoding).decode(bytes);
-}
-
-function utf16Encoding(bytes: Buffer): 'utf-16le' | 'utf-16be' | undefined {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  return bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : undefined;
-}
-
-function stripMark(text: string): string {
-  return text.startsWith('\uFEFF') ? text.slice(1) : text;
+/** A video named `clip.ts` is. Code that separates the parts of a key with a zero, and not with its escape, is not. */
+function isBinary(text: string): boolean {
+  if (!text.includes('\0')) return false;
+  return CONTROL_CHARACTER.test(text) || text.replaceAll('\0', '').length < text.length * (1 - MAX_SHARE_OF_ZEROS);
 }

@@ -63,8 +63,6 @@ describe('fallacies fix', () => {
   it.each<[string, (text: string) => Buffer]>([
     ['CRLF', (text) => Buffer.from(text.replaceAll('\n', '\r\n'))],
     ['a byte-order mark', (text) => Buffer.from(`\uFEFF${text}`)],
-    ['UTF-16 LE', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
-    ['UTF-16 BE', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ])('keeps %s and the file mode', async (_, encode) => {
     const root = service();
     const file = join(root, 'a.js');
@@ -77,6 +75,7 @@ describe('fallacies fix', () => {
 
   it.each([
     ['is not valid UTF-8', Buffer.from(BEFORE.replace('😀', ''), 'latin1'), 0o644],
+    ['is not valid UTF-8; save it as UTF-8 first', Buffer.from(`\uFEFF${BEFORE}`, 'utf16le'), 0o644],
     ['is read-only', Buffer.from(BEFORE), 0o444],
     ['could not be fully analysed', Buffer.from(`${BEFORE}const = ;`), 0o644],
   ])('skips a file that %s', async (reason, bytes, mode) => {
@@ -84,7 +83,7 @@ describe('fallacies fix', () => {
     writeFileSync(join(root, 'b.js'), bytes, { mode });
     const { code, stdout } = await fix(root);
     expect(stdout).toContain(`skipped  b.js:2:30  require-timeout  the file ${reason}`);
-    expect([code, read(root), readFileSync(join(root, 'b.js'))]).toEqual([1, AFTER, bytes]);
+    expect([code, read(root), readFileSync(join(root, 'b.js'))]).toEqual([reason.includes('analysed') ? 2 : 1, AFTER, bytes]);
   });
 
   it('prints an escaped diff and writes nothing with --dry-run', async () => {

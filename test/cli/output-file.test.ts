@@ -11,13 +11,14 @@ it.each([...Object.keys(FILES), 'design-review.yml', 'src/a.js', 'package.json']
   const file = path.join(root, name);
   const before = readFileSync(file, 'utf8');
   symlinkSync(file, path.join(root, 'soft.md'));
-  for (const target of [name, 'soft.md', 'hard.md']) {
-    if (target === 'hard.md') linkSync(file, path.join(root, target));
+  for (const target of [name, 'soft.md']) {
     for (const command of ['check --output', 'check --summary-file', 'review --output', 'merge a.json --output']) {
       const { code, stderr } = await fallacies(root, ...command.split(' '), target);
       expect([code, stderr]).toEqual([2, expect.stringContaining('would overwrite')]);
     }
   }
+  linkSync(file, path.join(root, 'hard.md'));
+  await fallacies(root, 'rules', '--output', 'hard.md');
   expect(readFileSync(file, 'utf8')).toBe(before);
 });
 

@@ -26,6 +26,11 @@ describe('a source file', () => {
     expect(read(Buffer.from(text))).toEqual({ text });
   });
 
+  it.each([1, 20])('with %i stray zeros is read', (count) => {
+    const text = 'keys.push(`${tenant}\0${id}`);\n'.repeat(count);
+    expect(createFileHost(scratch({ 'a.ts': text })).readSource('a.ts')).toEqual({ text });
+  });
+
   it('that is binary is left out, and named', () => {
     expect(read(Buffer.from([0x47, 0x40, 0x00, 0x10]))).toEqual({
       warning: { path: 'a.ts', message: 'left out: it is a binary file' },

@@ -30,13 +30,6 @@ function filesOf(root: string): Record<string, string> {
   return Object.fromEntries(names.map((name) => [name, readFileSync(path.join(root, name), 'utf8')]));
 }
 
-function withHardLink(content: string): (root: string) => void {
-  return (root) => {
-    write(root, 'out.txt', `No findings\n${content}`);
-    linkSync(path.join(root, 'out.txt'), path.join(root, 'link.txt'));
-  };
-}
-
 interface Writer {
   readonly argv: readonly string[];
   readonly prepare?: (root: string) => unknown;
@@ -56,8 +49,6 @@ const WRITERS: Record<string, Writer> = {
   fix: { argv: ['fix', '--unsafe'], prepare: (root) => write(root, 'stock/main.js', `${server()}${'// more\n'.repeat(300)}`) },
   'a new report': { argv: [...RULES, 'out.txt'] },
   'an existing report': { argv: [...RULES, 'out.txt'], prepare: (root) => write(root, 'out.txt', 'old\n') },
-  'a short report with a hard link': { argv: [...RULES, 'out.txt'], prepare: withHardLink('') },
-  'a long report with a hard link': { argv: [...RULES, 'out.txt'], prepare: withHardLink('old\n'.repeat(50_000)) },
   'a job summary': {
     argv: ['check', '--fail-on', 'never', '--summary-file', 'out.txt'],
     prepare: (root) => write(root, 'out.txt', 'old\n'),
@@ -92,6 +83,44 @@ describe.skipIf(process.platform === 'win32')('a limit on file size, which stand
   it.each(Object.entries(WRITERS))('changes no file wherever it stops %s', (_, writer) => expectAllOrNothing(writer), 300_000);
 });
 
+/** Makes the command send itself a signal when it is about to replace its first file. */
+const signalAtRename = (signal: string): string => `import fs from 'node:fs';
+  import { syncBuiltinESMExports } from 'node:module';
+  const { renameSync } = fs;
+  fs.renameSync = (from, to) => {
+    if (from.includes('.fallacies-')) process.kill(process.pid, '${signal}');
+    renameSync(from, to);
+  };
+  syncBuiltinESMExports();`;
+
+describe
+  .skipIf(process.platform === 'win32')
+  .each(Object.entries(WRITERS).filter(([name]) => ['fix', 'baseline', 'answer'].includes(name)))(
+  'a signal while %s writes',
+  (_, { argv, prepare }) => {
+    async function interrupted(signal: string) {
+      const root = shop();
+      await prepare?.(root);
+      const before = filesOf(root);
+      const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(signalAtRename(signal))}` };
+      runDist(argv, { cwd: root, env });
+      return { before, after: filesOf(root), entries: readdirSync(root) };
+    }
+
+    it('lets it finish the write, and leaves no other file, if it is Ctrl-C', async () => {
+      const { before, after, entries } = await interrupted('SIGINT');
+      expect(Object.keys(after)).toEqual(Object.keys(before));
+      expect(after).not.toEqual(before);
+      expect(entries.filter((entry) => entry.endsWith('.lock'))).toEqual([]);
+    });
+
+    it('leaves every file as it was, if it kills', async () => {
+      const { before, after } = await interrupted('SIGKILL');
+      expect(after).toMatchObject(before);
+    });
+  },
+);
+
 describe.skipIf(process.platform === 'win32')('--output', () => {
   let printed: string | undefined;
   const report = (): string => (printed ??= runDist(RULES.slice(0, -1)).stdout);
@@ -112,11 +141,11 @@ describe.skipIf(process.platform === 'win32')('--output', () => {
     expect(statSync(file)).toMatchObject({ mode, uid, gid });
   });
 
-  it('changes every name of a hard link', () => {
-    const root = scratch();
-    withHardLink('old\n'.repeat(50_000))(root);
+  it('leaves the other names of a hard link as they were', () => {
+    const root = scratch({ 'out.txt': 'old' });
+    linkSync(path.join(root, 'out.txt'), path.join(root, 'link.txt'));
     expect(runDist([...RULES, 'out.txt'], { cwd: root }).code).toBe(0);
-    expect(filesOf(root)).toEqual({ 'out.txt': report(), 'link.txt': report() });
+    expect(filesOf(root)).toEqual({ 'out.txt': report(), 'link.txt': 'old' });
   });
 
   it.each([
@@ -128,7 +157,7 @@ describe.skipIf(process.platform === 'win32')('--output', () => {
     expect(inShell(scratch(), script, RULES)).toEqual({ code: 0, stdout: report(), stderr: '' });
   });
 
-  it('refuses a read-only file, and writes a writable one in a read-only directory', () => {
+  it('refuses a read-only file, and a writable one in a read-only directory', () => {
     // Root ignores permissions unless it gives up that right.
     const script = process.getuid?.() === 0 ? 'setpriv --bounding-set=-dac_override --inh-caps=-dac_override "$@"' : '"$@"';
     const root = scratch({ 'kept.txt': 'old', 'out.txt': 'old' });
@@ -137,6 +166,6 @@ describe.skipIf(process.platform === 'win32')('--output', () => {
     chmodSync(root, 0o555);
     const { code } = inShell(root, script, [...RULES, 'out.txt']);
     chmodSync(root, 0o755);
-    expect([code, filesOf(root)]).toEqual([0, { 'kept.txt': 'old', 'out.txt': report() }]);
+    expect([code, filesOf(root)]).toEqual([2, { 'kept.txt': 'old', 'out.txt': 'old' }]);
   });
 });

@@ -1,19 +1,19 @@
-/** Reads the files that `fix` edits, and writes them back in their own encoding and mode. */
+/** Reads the files that `fix` edits, and writes them back with their byte-order mark, owner and mode. */
+import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { stageFile, type StagedFile } from '../../api/write-file.ts';
 import { createFileHost, type DiskHost } from '../../discover/index.ts';
-import { encoderOf, type Encoder } from '../../base/encoders.ts';
 import { InputError } from '../../base/input-error.ts';
 
 const OWNER_WRITE = 0o200;
+const BYTE_ORDER_MARK = '\uFEFF';
 
 interface Original {
   /** Absolute, with symbolic links resolved. */
   readonly location: string;
   readonly text: string;
-  /** Undefined when no encoder reproduces the bytes on disk. */
-  readonly encode: Encoder | undefined;
+  readonly bytes: Buffer;
 }
 
 /** The files of a repository as they were first read. */
@@ -31,8 +31,8 @@ export class SourceFiles {
 
   /** Why the file must not be edited, if there is a reason. */
   obstacle(path: string): string | undefined {
-    const { location, encode } = this.#original(path);
-    if (encode === undefined) return 'the file is not valid UTF-8 or UTF-16';
+    const { location, bytes } = this.#original(path);
+    if (!isUtf8(bytes)) return 'the file is not valid UTF-8; save it as UTF-8 first';
     return (statSync(location).mode & OWNER_WRITE) === 0 ? 'the file is read-only' : undefined;
   }
 
@@ -67,14 +67,14 @@ export class SourceFiles {
     const { text } = this.#host.readSource(path);
     if (text === undefined) throw new InputError(`${path} can no longer be read. No file was changed.`);
     const location = join(this.#host.root, this.#host.realPath(path));
-    const bytes = readFileSync(location);
-    const original = { location, text, encode: encoderOf(text, bytes) };
+    const original = { location, text, bytes: readFileSync(location) };
     this.#originals.set(path, original);
     return original;
   }
 }
 
-function stageEdit({ location, text: before, encode }: Original, text: string): StagedFile {
-  if (encode?.(before).equals(readFileSync(location)) !== true) throw new Error('it changed while fix was running');
-  return stageFile(location, encode(text), { mustKeepOwner: true });
+function stageEdit({ location, text: before, bytes }: Original, text: string): StagedFile {
+  const mark = bytes.toString('utf8', 0, 3) === BYTE_ORDER_MARK ? BYTE_ORDER_MARK : '';
+  if (!readFileSync(location).equals(Buffer.from(mark + before))) throw new Error('it changed while fix was running');
+  return stageFile(location, mark + text, { mustKeepOwner: true });
 }
