@@ -2,12 +2,13 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Repository } from '../../checklist/index.ts';
 import { createFileHost, DISK, gitDirectoryOf, type FileSystem, type GitDirectory } from '../discover/index.ts';
+import { git as runGit } from './git.ts';
 
-/** Name, commit and forge of a clone, read from its `.git`: git itself need not be there. */
+/** Name, commit and forge of a clone, read from its `.git`: git itself is needed only for the commit of a reftable. */
 export function readRepository(root: string, fileSystem = DISK): Repository {
   const git = fileSystem.stat(path.join(root, '.git')) && gitDirectoryOf(root, read);
   if (git === undefined) return localIdentity(root, fileSystem);
-  const commit = headCommit(git);
+  const commit = headCommit(git, root);
   const remote = parseRemote(originUrl(git) ?? '');
   const files = commit === undefined ? undefined : remote && filesOn(remote, commit);
   return {
@@ -25,12 +26,23 @@ function localIdentity(root: string, fileSystem: FileSystem): Repository {
 }
 
 const COMMIT = /^[0-9a-f]{40}(?:[0-9a-f]{24})?$/;
+/** What `HEAD` names if the references are in a reftable, which is a binary format. */
+const REFTABLE_HEAD = 'refs/heads/.invalid';
 
-function headCommit({ own, common }: GitDirectory): string | undefined {
+function headCommit({ own, common }: GitDirectory, root: string): string | undefined {
   const head = read(path.join(own, 'HEAD'))?.trim() ?? '';
   const ref = /^ref: (refs\/[^\s]+)$/.exec(head)?.[1];
-  const commit = ref === undefined ? head : (read(path.join(common, ref))?.trim() ?? packedRef(common, ref));
+  const commitAt = (name: string): string => read(path.join(common, name))?.trim() ?? packedRef(common, name);
+  const commit = ref === undefined ? head : ref === REFTABLE_HEAD ? askGit(root) : commitAt(ref);
   return COMMIT.test(commit) ? commit : undefined;
+}
+
+function askGit(root: string): string {
+  try {
+    return runGit(root, ['rev-parse', 'HEAD'], process.env).stdout.trim();
+  } catch {
+    return '';
+  }
 }
 
 function packedRef(common: string, ref: string): string {
