@@ -2,4 +2,3 @@ export type { AnalysisLock } from './analysis-lock.ts';
 export { Recorder } from './recorder.ts';
 export { ResultCache } from './result-cache.ts';
 export { cacheDirectory, userCacheDirectory } from './location.ts';
-export { prepareCompileCache } from './compiled-code.ts';

@@ -32,7 +32,7 @@ export function cacheDirectory({ root, cwd, env, given, fallback }: LocationRequ
 }
 
 /** Whether a directory lies in the git checkout around `root`, or is reached through it or through a link into it. */
-export function isInCheckout(directory: string, root: string): boolean {
+function isInCheckout(directory: string, root: string): boolean {
   const checkout = realPath(ancestors(root).find((one) => existsSync(path.join(one, '.git'))) ?? root);
   return ancestors(directory).some((one) => ancestors(realPath(one)).includes(checkout));
 }

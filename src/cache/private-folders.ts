@@ -2,7 +2,7 @@
 import { chmodSync, lstatSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 
-const FOLDERS = ['fallacies-results', 'fallacies-facts', 'fallacies-compiled'];
+const FOLDERS = ['fallacies-results', 'fallacies-facts'];
 const OWNER_ONLY = 0o700;
 
 /** Creates a folder, and closes the existing ones to other users. An existing location keeps its mode: it may be shared. */
@@ -12,8 +12,6 @@ export function createPrivateFolder(location: string, folder: string): void {
     const directory = path.join(location, name);
     const stats = lstatSync(directory, { throwIfNoEntry: false });
     if (!stats?.isDirectory() || (stats.mode & 0o077) === 0) continue;
-    // Compiled code that others could have written must stay recognisable as unsafe.
-    if (name === 'fallacies-compiled' && (stats.mode & 0o022) !== 0) continue;
     try {
       chmodSync(directory, stats.mode & OWNER_ONLY);
     } catch {

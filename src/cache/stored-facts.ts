@@ -1,12 +1,12 @@
+import { deserialize, serialize } from 'node:v8';
 import type { DiskHost } from '../discover/index.ts';
 import type { FactsStore } from '../engine/facts-cache.ts';
 import type { FileFacts } from '../extract/index.ts';
 import { buildId } from './build-id.ts';
-import { decode, encode } from './codec.ts';
 import { digest } from './digest.ts';
 import { orUndefined, Store, type StoreOptions } from './store.ts';
 
-/** The encoded facts of one text of one file. The path decides the language. */
+/** The serialised facts of one text of one file. The path decides the language. */
 type Version = readonly [path: string, textDigest: string, facts: Buffer];
 
 /** The files of a repository are spread over a few of these, so a cold run writes few entries and an edit rewrites one. */
@@ -25,9 +25,11 @@ interface OpenBucket {
 const BUCKETS = 16;
 /** The working tree, the index, the merge base and one more. */
 const MAX_VERSIONS_PER_FILE = 4;
-const STORE: StoreOptions = { folder: 'fallacies-facts', maxBytes: 200_000_000, maxEntries: 1000, maxEntriesPerKey: 1, compression: 0 };
+const STORE: StoreOptions = { folder: 'fallacies-facts', maxBytes: 200_000_000, maxEntries: 1000, maxEntriesPerKey: 1, compression: 1 };
+/** Facts shrink to about a quarter on disk. */
+const COMPRESSION_RATIO = 4;
 /** One repository may fill half of the store. */
-const MAX_BUCKET_BYTES = STORE.maxBytes / 2 / BUCKETS;
+const MAX_BUCKET_BYTES = (COMPRESSION_RATIO * STORE.maxBytes) / 2 / BUCKETS;
 
 /** The facts of source files on disk. If two runs write one bucket, the later wins, and the other's files are parsed again. */
 export class StoredFacts implements FactsStore {
@@ -51,12 +53,12 @@ export class StoredFacts implements FactsStore {
     const version = stored.find((one) => one[0] === path && one[1] === textDigest);
     if (version === undefined) return undefined;
     used.add(version);
-    return orUndefined(() => decode(version[2]) as FileFacts);
+    return orUndefined(() => deserialize(version[2]) as FileFacts);
   }
 
   set(path: string, text: string, facts: FileFacts): void {
     // Facts that are too deep or too large are extracted in each run.
-    const bytes = orUndefined(() => encode(facts));
+    const bytes = orUndefined(() => serialize(facts));
     if (bytes === undefined || bytes.length > MAX_BUCKET_BYTES) return;
     this.#open(bucketOf(path)).added.push([path, this.#digestOf(path, text), bytes]);
   }

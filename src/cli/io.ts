@@ -6,8 +6,6 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Where results are cached unless the user names a directory. Absent: nowhere. */
   readonly cacheDirectory?: string;
-  /** `module.enableCompileCache`, where Node has it. */
-  readonly enableCompileCache?: ((directory: string) => unknown) | undefined;
   readonly stdout: Output;
   readonly stderr: Output;
   /** Standard output for GitHub annotations, which `stdout` would escape. */

@@ -1,5 +1,4 @@
 import { fstatSync, readFileSync } from 'node:fs';
-import nodeModule from 'node:module';
 import { userCacheDirectory } from '../cache/index.ts';
 import { InputError } from '../base/input-error.ts';
 import type { Io, Output } from './io.ts';
@@ -10,7 +9,6 @@ export function processIo(): Io {
     cwd: process.cwd(),
     env: process.env,
     cacheDirectory: userCacheDirectory(),
-    enableCompileCache: (nodeModule as Pick<Io, 'enableCompileCache'>).enableCompileCache,
     stdout: output(process.stdout),
     stderr: output(process.stderr),
     isStdout,

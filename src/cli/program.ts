@@ -10,7 +10,6 @@ import { addMerge } from './commands/merge.ts';
 import { addReview } from './commands/review.ts';
 import { addRules } from './commands/rules.ts';
 import { addSkill } from './commands/skill.ts';
-import { useCompileCache } from './compile-cache.ts';
 import { addConfigOption } from './config-option.ts';
 import { checkFormat } from './formats.ts';
 import { guardOutputs } from './output-guard.ts';
@@ -37,7 +36,6 @@ export function createProgram(session: Session): Command {
       getOutHasColors: () => false,
       getErrHasColors: () => false,
     })
-    .hook('preAction', (_program, command) => useCompileCache(command, io))
     .showSuggestionAfterError();
   for (const add of [addCheck, addFix, addBaseline, addReview, addAnswer, addMerge, addInit, addExplain, addRules, addSkill])
     add(program, session);

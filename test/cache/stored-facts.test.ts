@@ -129,7 +129,7 @@ describe('an entry of facts', () => {
 
   it('drops the oldest facts when it is full', () => {
     const cache = scratch();
-    for (const text of ['a', 'b']) add(open(cache), text, 'x'.repeat(4_000_000)).flush();
+    for (const text of ['a', 'b']) add(open(cache), text, 'x'.repeat(16_000_000)).flush();
     expect(kept(cache, ['a', 'b'])).toEqual(['b']);
     expect(statSync(entries(cache)[0] ?? '').size).toBeLessThan(5_000_000);
   });

@@ -1,5 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import nodeModule from 'node:module';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runDist } from '../support/dist-cli.ts';
@@ -36,8 +35,6 @@ function loadedBy(argv: readonly string[], cwd: string): Loaded {
   const env = {
     SCRIPT_LIST: list,
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(LIST_SCRIPTS)}`,
-    NODE_COMPILE_CACHE: undefined,
-    NODE_DISABLE_COMPILE_CACHE: undefined,
   };
   const { stdout } = runDist(argv, { cwd, env });
   const scripts = readFileSync(list, 'utf8').split('\n');
@@ -81,10 +78,6 @@ it('check loads the bare compiler and the engine, and neither on a cache hit', (
   ]);
   expect(cold.scripts.filter((url) => url.includes('/@ts-morph/')).map((url) => path.posix.basename(url))).toEqual(['typescript.js']);
   expect(definedIn(cold, STAGES)).toEqual(['runCheck', 'extract']);
-
-  const entries = readdirSync(cache, { recursive: true, withFileTypes: true });
-  const hasCompiledCode = entries.some((entry) => entry.isFile() && entry.parentPath.includes('fallacies-compiled'));
-  expect(hasCompiledCode).toBe('enableCompileCache' in nodeModule);
 
   const warm = loadedBy(argv, cwd);
   expect(warm.stdout).toBe(cold.stdout);
