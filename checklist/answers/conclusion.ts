@@ -22,6 +22,8 @@ import { citationsOf, isInScope, isStale, missingPlace, whyStale } from './cited
 import { closedSince } from './closed-since.ts';
 import { definedFields } from './defined-fields.ts';
 import { resolveRisks, type RiskContext, type RiskReferences } from './risk-references.ts';
+import { otherNamesOf } from '../scope/scope.ts';
+import type { ServiceModel } from '../../src/system/index.ts';
 
 const DECISION_TEXTS = ['question', 'scenario', 'proposal', 'alternative', 'caution', 'ask', 'doneWhen', 'decided', 'decidedOn'] as const;
 
@@ -100,15 +102,12 @@ export function plannedActionsOf(context: RiskContext): readonly PlannedAction[]
 }
 
 /** By number, without those of other services. A name in `usedBy` that is no known service may mean the reviewed one. */
-export function namedDependenciesOf(
-  { file, reviewed }: RiskContext,
-  services: readonly { readonly name: string; readonly aliases?: readonly string[] | undefined }[],
-): readonly NamedDependency[] {
+export function namedDependenciesOf({ file, reviewed }: RiskContext, services: readonly ServiceModel[]): readonly NamedDependency[] {
   const { dependencies = [] } = file;
   const numbers = numbersOf(dependencies);
   const shortName = (name: string): string => name.slice(name.lastIndexOf('/') + 1).toLowerCase();
   const isAmong = (known: typeof services, user: string): boolean =>
-    known.some(({ name, aliases = [] }) => [name, ...aliases].map(shortName).includes(shortName(user)));
+    known.some((service) => [service.name, ...otherNamesOf(service)].map(shortName).includes(shortName(user)));
   return dependencies
     .map(({ usedBy, ...entry }) => {
       const purposes = usedBy?.filter((use) => typeof use !== 'string') ?? [];

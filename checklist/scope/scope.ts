@@ -24,7 +24,11 @@ export const NO_SYSTEM: SystemModel = {
 
 /** By its name, or else by an alias. `(other code)` is always found. */
 export function findService(name: string, services: readonly ServiceModel[]): ServiceModel | undefined {
-  return [...services, NO_OTHER_CODE].find((one) => one.name === name) ?? services.find(({ aliases }) => aliases?.includes(name));
+  return [...services, NO_OTHER_CODE].find((one) => one.name === name) ?? services.find((one) => otherNamesOf(one).includes(name));
+}
+
+export function otherNamesOf({ aliases = [], formerNames = [] }: ServiceModel): readonly string[] {
+  return [...aliases, ...formerNames];
 }
 
 /** Why a review of `(other code)` can be empty. */

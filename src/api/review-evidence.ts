@@ -40,4 +40,6 @@ export interface ReviewEvidence {
 export interface EvidenceRequest {
   readonly repository: Pick<Repository, 'name'>;
   readonly contexts: readonly FileContext[];
+  /** Whether to look for the names that earlier releases gave the services. They change nothing unless something stored uses one. */
+  readonly findsFormerNames?: boolean;
 }

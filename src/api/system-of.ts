@@ -9,7 +9,7 @@ import type { EvidenceRequest } from './review-evidence.ts';
 /** Reads the manifests and joins them to the analysed code. Undefined when the engine did not make this analysis. */
 export function systemOf(
   analysis: Analysis,
-  { repository, contexts }: EvidenceRequest,
+  { repository, contexts, findsFormerNames }: EvidenceRequest,
   manifests: readonly RenderedManifests[] = [],
 ): SystemData | undefined {
   const rendered = checkManifests(analysis.root, manifests);
@@ -28,7 +28,11 @@ export function systemOf(
     topology: world.topology([], []),
   });
   const options = { ...deploymentOptions(disk, settings, manifests), applications: provenance.applications.directories };
-  const deployment = readDeployment(disk, { ...options, code, trace: (request) => world.infrastructure(request) }, rendered);
+  const deployment = readDeployment(
+    disk,
+    { ...options, code, findsFormerNames, trace: (request) => world.infrastructure(request) },
+    rendered,
+  );
   return buildSystem({
     name: repository.name.slice(repository.name.lastIndexOf('/') + 1),
     files,

@@ -420,6 +420,8 @@ export interface RenderedManifests {
 }
 
 export interface DeploymentOptions {
+  /** Also finds `formerServices`, which takes a second search. */
+  readonly findsFormerNames?: boolean | undefined;
   /** Helm values files; later ones win. */
   readonly valuesFiles?: readonly string[] | undefined;
   /** Compose files that are merged into one project; later ones win. */

@@ -38,7 +38,7 @@ export function readDeployment(host: DiskHost, options: DeploymentOptions = {}, 
   const routes = inventory.routes.map((route) => ({ ...route, service: serviceAt(services, route.backend) }));
   return {
     services,
-    ...(code && { formerServices: findServices(repository, inventory, overrides, code, false).services }),
+    ...(options.findsFormerNames && { formerServices: findServices(repository, inventory, overrides, code, false).services }),
     stores,
     otherWorkloads,
     routes: [...routes, ...functionRoutes],

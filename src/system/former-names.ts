@@ -1,7 +1,7 @@
 /** Releases up to 0.15.0 took some processes of one folder for one service. Users have stored the names of that time. */
 import type { DeployedService } from '../deployment/index.ts';
 
-type Named = DeployedService & { readonly splitFrom?: string };
+type Named = DeployedService & { readonly formerNames: readonly string[]; readonly splitFrom?: string };
 
 /** A name that is gone selects the service that is most like its bearer. A service that had no name of its own says where it was. */
 export function withFormerNames(services: readonly DeployedService[], former: readonly DeployedService[]): readonly Named[] {
@@ -10,10 +10,10 @@ export function withFormerNames(services: readonly DeployedService[], former: re
   const heirs = new Map(former.map((old) => [old, bearerOf(old.name) ?? mostAlike(old, services)]));
   return services.map((service) => {
     const own = former.filter((old) => heirs.get(old) === service);
-    const aliases = [...(service.aliases ?? []), ...own.flatMap(namesOf).filter((name) => bearerOf(name) === undefined)];
+    const formerNames = own.flatMap(namesOf).filter((name) => bearerOf(name) === undefined);
     const whole = own.length === 0 ? mostAlike(service, former) : undefined;
     const splitFrom = whole && heirs.get(whole)?.name;
-    return { ...service, aliases, ...(splitFrom !== undefined && { splitFrom }) };
+    return { ...service, formerNames, ...(splitFrom !== undefined && { splitFrom }) };
   });
 }
 

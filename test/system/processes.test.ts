@@ -6,6 +6,7 @@ import { toMarkdown } from '../../src/report/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { type Files, reviewOf, without } from './support.ts';
+import { fallacies } from '../support/real-cli.ts';
 
 const manifest = (scripts = {}, dependencies = {}) =>
   JSON.stringify({ name: 'studio', private: true, type: 'module', scripts, dependencies: { express: '5', bullmq: '5', ...dependencies } });
@@ -69,6 +70,18 @@ describe('two processes of one folder', () => {
   it('keep the name that an earlier release gave the second', async () => {
     const files = { ...FOLDER, 'compose.yml': compose({ shop: 'node server.js', worker: './work' }) };
     expect(await reviewOf(files, '--service', 'shop-worker')).toMatchObject({ service: 'worker' });
+  });
+
+  it('list that name only where something stored may use it, with or without the cache', async () => {
+    const root = scratch({ ...FOLDER, '.git/': '', 'compose.yml': compose({ shop: 'node server.js', worker: './work' }) });
+    const aliasesWith = async (...flags: string[]) => {
+      const { services } = JSON.parse((await fallacies(root, 'review', '--json', ...flags)).stdout) as Review;
+      return services.flatMap(({ aliases = [] }) => aliases);
+    };
+    for (const flags of [['--no-cache'], ['--cache-location', scratch()]]) {
+      expect(await aliasesWith(...flags)).toEqual([]);
+      expect(await aliasesWith(...flags, '--service', 'shop-worker')).toEqual(['shop-worker']);
+    }
   });
 });
 

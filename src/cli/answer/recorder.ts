@@ -103,7 +103,10 @@ export class Recorder {
   async narrowTo(service: string): Promise<string> {
     await this.repositoryReview();
     this.#serviceReview = await this.#reviewOf(service);
-    const { service: name = service, services: [row] = [] } = this.#serviceReview;
+    const {
+      service: name = service,
+      services: [row],
+    } = this.#serviceReview;
     const isCopy = name !== service && row?.aliases?.includes(service) !== true;
     if (isCopy)
       await this.#session.io.stderr.write(
@@ -140,7 +143,11 @@ export class Recorder {
 
   async #reviewOf(service: string | undefined): Promise<Review> {
     const { Reviewer } = await import('../review/reviewer.ts');
-    this.#reviewer ??= new Reviewer({ ...this.#selection, paths: [], contexts: this.#options.context }, this.#options, this.#session);
+    this.#reviewer ??= new Reviewer(
+      { ...this.#selection, paths: [], contexts: this.#options.context, isReviewedAgain: true },
+      this.#options,
+      this.#session,
+    );
     return (
       await this.#reviewer.review({ date: this.date, expectsPayments: this.#expectsPayments, ...(service !== undefined && { service }) })
     ).review;

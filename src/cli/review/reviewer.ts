@@ -3,7 +3,7 @@ import type { Review } from '../../../checklist/index.ts';
 import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import { readAnswers } from '../../api/answers-file.ts';
 import type { RenderedManifests } from '../../api/index.ts';
-import { judgeEvidence, type Judging } from '../../api/judge-evidence.ts';
+import { judgeEvidence, mayUseFormerNames, type Judging } from '../../api/judge-evidence.ts';
 import { readRepository } from '../../api/repository.ts';
 import type { ReviewEvidence } from '../../api/review-evidence.ts';
 import { InputError } from '../../base/input-error.ts';
@@ -24,6 +24,8 @@ export interface ReviewSubject extends Selection {
   readonly contexts: readonly FileContext[];
   readonly manifests?: readonly RenderedManifests[];
   readonly ignoresAnswers?: boolean;
+  /** More reviews will follow, with other answers or of one service. */
+  readonly isReviewedAgain?: boolean;
 }
 
 interface Reviewed {
@@ -87,7 +89,15 @@ export class Reviewer {
             return kept;
           }
           const { completeForCache, gatherFresh } = await import('./fresh-evidence.ts');
-          const fresh = (this.#fresh = await gatherFresh(this.#subject, judging, cache ?? { host }, this.#session, progress));
+          // Evidence that is kept also serves later reviews, which would otherwise have to analyse everything again.
+          const findsFormerNames = cache !== undefined || this.#subject.isReviewedAgain === true || mayUseFormerNames(judging);
+          const fresh = (this.#fresh = await gatherFresh(
+            this.#subject,
+            { ...judging, findsFormerNames },
+            cache ?? { host },
+            this.#session,
+            progress,
+          ));
           progress.start('answering the checklist');
           const reviewed = reviewOf(fresh, judging);
           await progress.clear();
