@@ -3,7 +3,7 @@ import type { RemoteLatency } from '../../src/link/program-facts.ts';
 import type { Latency } from '../model/review.ts';
 
 /** The worse the higher. */
-export const RANK: Readonly<Record<RemoteLatency['end'], number>> = { known: 0, unknown: 1, unbounded: 2 };
+const RANK: Readonly<Record<RemoteLatency['end'], number>> = { known: 0, unknown: 1, unbounded: 2 };
 
 /** The worst of the calls of a row. */
 export function latencyOf(ours: readonly RemoteLatency[]): Latency | undefined {

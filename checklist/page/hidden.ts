@@ -6,6 +6,6 @@ export function pageHides({ conclusion, decisions = [], guidelines, progress }: 
   if (conclusion?.recommendation !== undefined || decisions.length > 0) return {};
   const decided = guidelines.filter(({ rating }) => rating && !rating.proposed && !rating.stale).map(({ number }) => number);
   // An outcome that cannot tell what is new would hide places that no meeting saw.
-  const openPlaces = progress?.finished === true && conclusion?.meeting?.since !== undefined;
+  const openPlaces = progress.finished && conclusion?.meeting?.since !== undefined;
   return decided.length > 0 || openPlaces ? { pageHides: { generalQuestions: decided, openPlaces } } : {};
 }

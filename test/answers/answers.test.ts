@@ -63,7 +63,7 @@ describe('design-review.yml', () => {
   });
 
   it('removes answered questions and accepted risks, but no finding', async () => {
-    const shown = ({ questions = [], systemRisks = [], findings }: Review): unknown[] => [
+    const shown = ({ questions, systemRisks, findings }: Review): unknown[] => [
       questions.some(({ item }) => item === '2.5'),
       systemRisks.some(({ items }) => items.includes('1.1')),
       findings.length,

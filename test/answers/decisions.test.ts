@@ -40,7 +40,7 @@ const firstPage = (review: Review): string[] =>
   rankedRisks(review)
     .filter((risk) => risk.firstPage)
     .map(({ id }) => id);
-const timeouts = ({ systemRisks = [] }: Review) => systemRisks.find(({ id }) => id === 'no-timeout');
+const timeouts = ({ systemRisks }: Review) => systemRisks.find(({ id }) => id === 'no-timeout');
 const warnings = (review: Review): string[] => entryWarnings(review).map(({ message }) => message);
 
 describe("a reviewer's risk", () => {
@@ -181,7 +181,7 @@ it('shows drafts, which decide nothing', async () => {
 describe('like hotspots', () => {
   async function answerGroup(answer: object): Promise<{ review: Review; stillOpen: number }> {
     const root = shop({ 'cart/main.js': CLAIMS });
-    const group = (await reviewOf(root)).questions?.[0]?.hotspots ?? [];
+    const group = (await reviewOf(root)).questions[0]?.hotspots ?? [];
     expect(group).toHaveLength(2);
     const [first = '', ...also] = group;
     const review = await reviewWith(root, { hotspots: { [first]: { why: 'I looked.', also, ...answer } } });
@@ -234,11 +234,11 @@ describe('after an edit of the cited code', () => {
     ['req.body.a', 'req.query.a'],
   ])('a no reopens its hotspot and stays a risk: %s becomes %s', async (old, edited) => {
     const root = shop({ 'cart/main.js': CLAIMS });
-    const [fingerprint = ''] = (await reviewOf(root)).questions?.[0]?.hotspots ?? [];
+    const [fingerprint = ''] = (await reviewOf(root)).questions[0]?.hotspots ?? [];
     const places = cite(root, 6);
     write(root, 'cart/main.js', CLAIMS.replace(old, edited));
     const review = await reviewWith(root, { hotspots: { [fingerprint]: { answer: 'no', why: 'Stuck.', places } } });
     expect(review.reviewerRisks).toMatchObject([{ what: 'Stuck.', stale: true }]);
-    expect(review.questions?.[0]?.hotspots).toHaveLength(2);
+    expect(review.questions[0]?.hotspots).toHaveLength(2);
   });
 });

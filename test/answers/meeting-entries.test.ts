@@ -36,7 +36,7 @@ function reviewWith(root: string, entries: object, ...flags: readonly string[]):
 const ids = (entries: readonly { id: string }[] = []) => entries.map(({ id }) => id);
 const warnings = (review: Review) => entryWarnings(review).map(({ message }) => message);
 const verdicts = ({ guidelines }: Review) => guidelines.flatMap(({ items }) => items.map(({ verdict }) => verdict));
-const timeouts = ({ systemRisks = [] }: Review) => systemRisks.find(({ id }) => id === 'no-timeout');
+const timeouts = ({ systemRisks }: Review) => systemRisks.find(({ id }) => id === 'no-timeout');
 const cite = (root: string) => ({ at: CART[0], digest: openCitations(root).cite({ path: 'cart/main.js', line: 4 }).digest });
 
 describe('a conclusion', () => {

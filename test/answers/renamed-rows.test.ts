@@ -23,13 +23,13 @@ async function reviewed(root: string, ...flags: readonly string[]): Promise<Revi
 
 it('applies the answers to what remains, under its new name', async () => {
   const review = await reviewed(copy());
-  expect(review.services?.map(({ name }) => name)).toEqual(['desk']);
-  expect(review.services?.[0].entryPoints.map(({ name }) => name)).toContain('Cron */15 * * * *');
-  expect(review.pageDependencies?.map(({ name }) => name).sort()).toEqual(['GitHub', 'SQL database', 'seats.example.com']);
+  expect(review.services.map(({ name }) => name)).toEqual(['desk']);
+  expect(review.services[0].entryPoints.map(({ name }) => name)).toContain('Cron */15 * * * *');
+  expect(review.pageDependencies.map(({ name }) => name).sort()).toEqual(['GitHub', 'SQL database', 'seats.example.com']);
   expect(review.namedDependencies).toMatchObject([{ name: 'Host called by main.js', role: 'Free seats' }]);
   const settled = placesOf(review).filter(({ state }) => state === 'settled');
   expect(settled.map(({ id }) => id.slice(0, 8)).sort()).toEqual(['3ab7cf1e', '6373afcd', '92832585']);
-  expect(review.pageProblems?.map(({ id }) => id)).not.toContain('lost-update');
+  expect(review.pageProblems.map(({ id }) => id)).not.toContain('lost-update');
 });
 
 it('settles nothing in production with the rating of a development service', async () => {

@@ -146,7 +146,7 @@ describe('what is missing from a conclusion', () => {
 
   it("is agreement with the analysis's high risk, until a draft dismisses it beside a draft rating", async () => {
     const root = shop();
-    const [item = ''] = (await reviewOf(root)).systemRisks?.find(({ id }) => id === 'no-timeout')?.items ?? [];
+    const [item = ''] = (await reviewOf(root)).systemRisks.find(({ id }) => id === 'no-timeout')?.items ?? [];
     const entries = { ...COMPLETE, guidelines: { ...RATINGS, [parseInt(item)]: { rating: 'met', why: 'A proxy ends calls.' } } };
     expect(missingFromConclusion(await reviewWith(root, entries))).toEqual([expect.stringContaining('no-timeout (high)')]);
     const triage = { 'no-timeout': { dismissed: 'A proxy ends calls.', proposed: true } };

@@ -63,7 +63,7 @@ describe('review --since', () => {
 
   it('takes no dismissal of a failure of a service for a fix', async () => {
     const root = await reviewed({});
-    const { systemRisks = [] } = await reviewOf(root);
+    const { systemRisks } = await reviewOf(root);
     expect(systemRisks.some(({ rule }) => rule === undefined)).toBe(true);
     const triage = Object.fromEntries(systemRisks.map(({ id }) => [id, { dismissed: 'Harmless.' }]));
     expect(await changesAfter(root, { triage })).toMatchObject({ new: [], fixed: [], notCompared: [] });

@@ -93,7 +93,7 @@ describe('an item without a recognised site', () => {
   });
 
   it('shares one question with the others of its guideline, after all other questions', async () => {
-    const { questions = [] } = await reviewOf(api(POLLER));
+    const { questions } = await reviewOf(api(POLLER));
     const shared = questions.filter(({ items }) => items);
     expect(shared.map(({ items }) => items)).toContainEqual(['7.1', '7.2']);
     expect(shared.filter(({ item }) => item.startsWith('3.'))).toHaveLength(1);

@@ -58,7 +58,7 @@ describe('a risk at a hotspot', () => {
     expect(answersText(await withRisk('--item', '4.6'))).not.toContain('guideline:');
     const root = await withRisk();
     await record(root, { id: 'half-a-member', item: '4.6' });
-    expect((await reviewOf(root)).openWork?.find(({ kind }) => kind === 'risk')?.guidelines).toEqual([4]);
+    expect((await reviewOf(root)).openWork.find(({ kind }) => kind === 'risk')?.guidelines).toEqual([4]);
   });
 
   it('that stores no guideline takes that of the hotspot at its line', async () => {

@@ -22,7 +22,7 @@ async function review(code: string, files: Record<string, string> = {}, packages
   return JSON.parse((await fallacies(root, 'review', '--json')).stdout) as Review;
 }
 const cells = async (...given: Parameters<typeof review>) =>
-  Object.fromEntries(((await review(...given)).pageDependencies ?? []).map(({ name, timeout }) => [name, timeout]));
+  Object.fromEntries((await review(...given)).pageDependencies.map(({ name, timeout }) => [name, timeout]));
 
 const LIBRARIES = [
   {
@@ -63,7 +63,7 @@ describe.each(LIBRARIES)('another client of $type changes nothing that is said o
     ['on a client that is not seen', `${helper} ${route('await load(req.client)')}`, /^timeout unknown/],
   ])('%s', { timeout: 120_000 }, async (_title, code, expected) => {
     const said = async (files = {}) => {
-      const rows = (await review(head + code, files)).pageDependencies ?? [];
+      const rows = (await review(head + code, files)).pageDependencies;
       return rows.filter(({ name }) => peer.test(name)).map(({ timeout }) => timeout);
     };
     const alone = await said();
@@ -163,7 +163,7 @@ describe('the row of an ORM', () => {
     };
     const code = `import { db } from './db.ts'; ${route('await db.Rider.findAll({ where: { id: 1 } })')}`;
     const { pageDependencies, serviceDependencies } = await review(code, files, { sequelize: '6' });
-    expect(serviceDependencies?.map(({ service }) => service)).toContain('(other code)');
+    expect(serviceDependencies.map(({ service }) => service)).toContain('(other code)');
     expect(pageDependencies).toMatchObject([{ name: 'PostgreSQL', timeout: expect.stringMatching(expected) as string }]);
   });
 
@@ -185,7 +185,7 @@ describe('the row of an ORM', () => {
     expect(pageDependencies).toMatchObject([
       { name, timeout: 'timeout unknown: it depends on the database driver, which was not identified' },
     ]);
-    expect(serviceDependencies?.flatMap(({ peer, peerAliases = [] }) => [peer, ...peerAliases])).toContain('MySQL (first)');
+    expect(serviceDependencies.flatMap(({ peer, peerAliases = [] }) => [peer, ...peerAliases])).toContain('MySQL (first)');
   });
 });
 
@@ -237,7 +237,7 @@ describe('a row claims no more than was seen', () => {
   ])('of an unknown package that is given (%s): %j', async (given, names) => {
     const code = `import { bus } from './bus'; ${route("await bus.publish('seen', { url: req.url })")}`;
     const files = { 'bus.ts': `import { PubSub } from 'relay'; export const bus = new PubSub(${given});` };
-    const { pageDependencies = [], blindSpots } = await review(code, files, { relay: '1' });
+    const { pageDependencies, blindSpots } = await review(code, files, { relay: '1' });
     expect(pageDependencies.map(({ name }) => name)).toEqual(names);
     expect(JSON.stringify(blindSpots)).toContain('relay looks like a queue package');
   });

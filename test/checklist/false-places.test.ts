@@ -24,7 +24,7 @@ async function reviewOf(source: Source): Promise<Review> {
   return review;
 }
 
-const placesOf = ({ pageQuestions = [] }: Review, question: string) =>
+const placesOf = ({ pageQuestions }: Review, question: string) =>
   pageQuestions.filter(({ id }) => id === question).flatMap(({ places }) => places.map(({ text }) => text));
 
 describe('a POST that is named as a read', () => {

@@ -13,7 +13,7 @@ const server = (code: string): string => `import express from 'express';\nconst 
 const project = (files: Readonly<Record<string, string>>): string => scratch({ '.git/': '', 'package.json': manifest(), ...files });
 const page = async (root: string, ...flags: string[]): Promise<string> => (await fallacies(root, 'review', ...flags)).stdout;
 const json = async (root: string, ...flags: string[]): Promise<Review> => JSON.parse(await page(root, '--json', ...flags)) as Review;
-const sentences = ({ pageAgenda = [] }: Review): readonly string[] => pageAgenda.map(({ text }) => text);
+const sentences = ({ pageAgenda }: Review): readonly string[] => pageAgenda.map(({ text }) => text);
 
 const stack = (idOf: (part: string) => string, work: string): string =>
   project({
@@ -47,7 +47,7 @@ describe('a construct whose id is computed', () => {
     const root = stack(computed, POST);
     const review = await json(root);
     expect(await page(root)).not.toMatch(/NodejsFunction|\bQueue\b/);
-    expect(review.services?.[0]?.entryPoints.map(({ name }) => name)).toEqual(['handler (labels)', 'handler (packer)']);
+    expect(review.services[0]?.entryPoints.map(({ name }) => name)).toEqual(['handler (labels)', 'handler (packer)']);
     expect(sentences(review)).toContain(
       'In `handler`, the service `shop` calls labels.example.com with no timeout. That code can be reached from the handler in src/labels.js.',
     );
@@ -75,9 +75,9 @@ export class ParcelnetClient {
 ${server("app.get('/parcels', async (req, res) => res.json((await new ParcelnetClient().track(req.account)).data));")}`,
     });
     const review = await json(root);
-    const sentence = `In \`ParcelnetClient.track\`, the service \`${review.services?.[0]?.name ?? ''}\` calls the host behind parcelnet/client.js with no timeout. That code can be reached from GET /parcels.`;
+    const sentence = `In \`ParcelnetClient.track\`, the service \`${review.services[0]?.name ?? ''}\` calls the host behind parcelnet/client.js with no timeout. That code can be reached from GET /parcels.`;
     expect(sentences(review)).toEqual([sentence]);
-    expect(review.pageDependencies?.map(({ name }) => name)).toEqual(['Host called by parcelnet/client.js']);
+    expect(review.pageDependencies.map(({ name }) => name)).toEqual(['Host called by parcelnet/client.js']);
     expect(await page(root)).toContain(sentence);
   });
 
@@ -103,14 +103,14 @@ app.post('/pay', async (req, res) => res.json(await stripe.paymentIntents.create
     const code = `app.get('/rate', async (req, res) => res.json(await (await fetch('https://rates.example.com/', { ${TIMED} })).json()));`;
     const root = project({ 'main.js': server(code) });
     const { openWork, pageAgenda } = await json(root);
-    expect(openWork?.map(({ severity }) => severity)).toEqual(['medium']);
+    expect(openWork.map(({ severity }) => severity)).toEqual(['medium']);
     expect(pageAgenda).toEqual([]);
     expect(await page(root)).not.toContain('Start here');
   });
 
   it('takes a hotspot that repeats an outside write, and none that repeats a write to the database', async () => {
     const hotspots = async (work: string): Promise<readonly string[]> =>
-      ((await json(stack(computed, work))).pageAgenda ?? []).flatMap(({ kind, text }) => (kind === 'place' ? text : []));
+      (await json(stack(computed, work))).pageAgenda.flatMap(({ kind, text }) => (kind === 'place' ? text : []));
     expect(await hotspots(POST)).toEqual([
       'A redelivered message repeats `fetch` in `handler` (src/packer.js:4). The write goes to depot.example.com.',
     ]);
@@ -127,7 +127,7 @@ describe('twin services', () => {
   });
   const twins = (files: Record<string, string> = {}): string =>
     project({ 'package.json': manifest({ workspaces: ['packages/*/*'] }), ...backend('store'), ...backend('till'), ...files });
-  const names = ({ services = [] }: Review): readonly string[] => services.map(({ name }) => name);
+  const names = ({ services }: Review): readonly string[] => services.map(({ name }) => name);
 
   it('are both qualified, and the earlier name selects its service and keeps its rating', async () => {
     const root = twins();
@@ -137,7 +137,7 @@ describe('twin services', () => {
       'version: 1\nguidelines:\n  3 for backend: { rating: met, why: No retries, by: Ann, on: 2027-01-04 }\n',
     );
     const review = await json(root, '--service', 'backend');
-    expect(review.pageDependencies?.map(({ name }) => name)).toEqual(['store.example.com']);
+    expect(review.pageDependencies.map(({ name }) => name)).toEqual(['store.example.com']);
     expect(review.guidelines[2]?.rating).toMatchObject({ rating: 'met' });
     expect(review.recordScope?.toConfirm).toBeUndefined();
   });
@@ -151,8 +151,8 @@ describe('twin services', () => {
         'packages/store/gateway/main.js': calling('backend'),
       }),
     );
-    expect(review.serviceDependencies?.filter(({ service }) => service === 'gateway')).toMatchObject([{ peer: 'packages-store-backend' }]);
-    expect(review.openWork?.map(({ id }) => id)).toContain('call-cycle');
+    expect(review.serviceDependencies.filter(({ service }) => service === 'gateway')).toMatchObject([{ peer: 'packages-store-backend' }]);
+    expect(review.openWork.map(({ id }) => id)).toContain('call-cycle');
   });
 
   it('make no problem of a caller new since an outcome that has the plain name', async () => {
@@ -161,7 +161,7 @@ describe('twin services', () => {
       'packages/store/gateway/main.js': server("app.get('/', async (req, res) => res.json(await fetch('http://backend:3000/')));"),
     });
     const asSigned = JSON.parse(JSON.stringify(await json(root)).replaceAll('packages-store-backend', 'backend')) as Review;
-    expect(asSigned.pageProblems?.map(({ id }) => id)).toContain('plaintext');
+    expect(asSigned.pageProblems.map(({ id }) => id)).toContain('plaintext');
     const meeting = `{ verdict: approved, by: Ann, on: 2027-01-04, listed: ${listedOn(asSigned)} }`;
     writeFileSync(path.join(root, 'design-review.yml'), `version: 1\nconclusion:\n  meeting: ${meeting}\n`);
     expect((await json(root)).conclusion?.meeting?.since?.problems).toEqual([]);
@@ -185,7 +185,7 @@ describe('twin services', () => {
       'packages/backend/src/mail.worker.js': worker('mail'),
     });
     expect(names(await json(root))).toEqual(['backend-indexing.worker', 'backend-mail.worker']);
-    expect((await json(root, '--service', 'backend')).pageDependencies?.map(({ name }) => name)).toContain('indexing.example.com');
+    expect((await json(root, '--service', 'backend')).pageDependencies.map(({ name }) => name)).toContain('indexing.example.com');
   });
 });
 

@@ -28,8 +28,8 @@ function changed(name: string, ...edits: readonly (readonly [string, string])[])
 
 const pageOf = async (files: Files, format = 'md') =>
   (await fallacies(scratch({ '.git/': '', ...files }), 'review', '--format', format)).stdout;
-const rowsOf = ({ pageDependencies = [] }: Review) => Object.fromEntries(pageDependencies.map((row) => [row.name, row]));
-const chainOf = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'chain');
+const rowsOf = ({ pageDependencies }: Review) => Object.fromEntries(pageDependencies.map((row) => [row.name, row]));
+const chainOf = ({ pageTables }: Review) => pageTables.find(({ id }) => id === 'chain');
 
 it.each([...cases])('%s', async (_, { 'page.json': patterns, ...files }) => {
   const { has, lacks } = JSON.parse(patterns) as Record<string, string[]>;
@@ -133,7 +133,7 @@ describe('proxies from a table', () => {
   ])('send each path only to the target of its row: %s', async (loop) => {
     const review = await reviewOf(gateway(loop, route('/users/:id/orders', get('http://gate/users/me'))));
     expect(Object.keys(rowsOf(review)).sort()).toEqual(['gate', 'orders', 'users']);
-    expect(review.services?.[0].entryPoints.map(({ name }) => name)).toEqual(expect.arrayContaining(['app.use /users', 'app.use /orders']));
+    expect(review.services[0].entryPoints.map(({ name }) => name)).toEqual(expect.arrayContaining(['app.use /users', 'app.use /orders']));
     expect(chainOf(review)?.title).toBe('Longest chain of calls seen: orders → gate → users');
     expect(itemOf(review, '2.4').verdict).toBe('partial');
   });
@@ -146,9 +146,7 @@ describe('proxies from a table', () => {
 
   it('call no target of the table that they are not given', async () => {
     const review = await reviewOf(changed('proxies-from-a-table', ['target: mount.target', "target: 'http://people:3000'"]));
-    expect(review.serviceDependencies?.filter((row) => row.service === 'edge' && !row.inferred).map(({ peer }) => peer)).toEqual([
-      'people',
-    ]);
+    expect(review.serviceDependencies.filter((row) => row.service === 'edge' && !row.inferred).map(({ peer }) => peer)).toEqual(['people']);
   });
 });
 
@@ -223,7 +221,7 @@ describe('retries', () => {
   ])("of Google's %s are read at the call", async (method, retries) => {
     const code = `import { OAuth2Client } from 'google-auth-library'; const google = new OAuth2Client();${route('/a', `google.${method}({})`)}`;
     const review = await reviewOf(server('web', code, { 'google-auth-library': '10.0.0' }));
-    expect(review.pageDependencies?.map((row) => row.retries)).toEqual([retries]);
+    expect(review.pageDependencies.map((row) => row.retries)).toEqual([retries]);
   });
 
   it('whose calls were not traced, unlike reconnecting, may repeat a call in their file', async () => {
@@ -272,7 +270,7 @@ describe('the list of dependencies', () => {
     };
     const review = await reviewOf(files);
     expect(Object.keys(rowsOf(review)).sort()).toEqual(isListed ? ['faker.io', 'ledgerly', 'rates.io'] : ['rates.io']);
-    expect(review.serviceDependencies?.map(({ peer }) => peer)).toContain('faker.io');
+    expect(review.serviceDependencies.map(({ peer }) => peer)).toContain('faker.io');
     const page = await pageOf(files);
     expect(page.includes('| faker.io ')).toBe(isListed);
     expect(page.includes('(["faker.io"])')).toBe(load !== '');
@@ -297,5 +295,5 @@ it.each([
     'docker-compose.yml': 'services:\n  web:\n    build: ./web\n',
     [file]: 'services:\n  second:\n    build: ./web\n    command: node second.js\n',
   });
-  expect(review.services?.map(({ name }) => name)).toEqual(names);
+  expect(review.services.map(({ name }) => name)).toEqual(names);
 });

@@ -10,11 +10,11 @@ async function reviewOf(files: Readonly<Record<string, string>>): Promise<Review
   return madeFrom(analysis, buildReview(analysis, meta()));
 }
 
-const lockRows = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'locks')?.rows ?? [];
+const lockRows = ({ pageTables }: Review) => pageTables.find(({ id }) => id === 'locks')?.rows ?? [];
 
 describe('the dependencies of a service', () => {
   async function rowsOf(text: string, others: Readonly<Record<string, string>> = {}): Promise<readonly string[]> {
-    const { serviceDependencies = [] } = await reviewOf({ ...others, 'service.ts': text });
+    const { serviceDependencies } = await reviewOf({ ...others, 'service.ts': text });
     return serviceDependencies.map(({ peer, calls, timeouts, latency, idempotency }) =>
       [
         peer,
@@ -155,7 +155,7 @@ describe('the items of a service', () => {
         export const all = (pool: Pool) => pool.query('SELECT 1'); export const rates = () => fetch('https://rates.acme.dev', { signal: AbortSignal.timeout(500) });`,
     });
     expect(itemOf(review, '1.1')).toMatchObject({ verdict: 'partial', sites: { holds: 1, unknown: 1 } });
-    expect(review.serviceDependencies?.flatMap(({ libraries }) => libraries)).toContain('pg (node-postgres)');
+    expect(review.serviceDependencies.flatMap(({ libraries }) => libraries)).toContain('pg (node-postgres)');
   });
 
   it('name poolers for a session lock in a database, and not for a transaction lock', async () => {

@@ -45,7 +45,7 @@ const project = (code: string): string =>
   });
 
 const rowsOf = async (root: string): Promise<readonly QuestionPlace[]> =>
-  (await reviewOf(root)).pageQuestions?.find(({ id }) => id === 'runs-twice')?.places ?? [];
+  (await reviewOf(root)).pageQuestions.find(({ id }) => id === 'runs-twice')?.places ?? [];
 
 describe.each([
   ['a hotspot in its code', WRITING],

@@ -48,7 +48,7 @@ it('keeps them in a whole review, without listing a service', async () => {
   const review = await reviewOf(repository());
   expect(entryWarnings(review)).toEqual([]);
   expect(review.recordScope?.services).toMatchObject([{ service: NAME, meeting: { verdict: 'approved' } }]);
-  expect(review.services?.map(({ name }) => name)).not.toContain(NAME);
+  expect(review.services.map(({ name }) => name)).not.toContain(NAME);
 });
 
 it.each(['md', 'html', 'summary', 'brief', 'checklist'])('writes that review as %s', async (format) => {

@@ -56,7 +56,7 @@ describe('the page', () => {
     const off = '{ rejectUnauthorized: false }';
     const root = serviceWith(`${APP.replace('Pool()', `Pool({ ssl: process.env.A ? ${off} :${gap}process.env.B ? ${off} : false })`)}
 app.get('/seats', async (req, res) => res.json(await db.query('SELECT id FROM seats')));`);
-    const { pageProblems = [] } = await reviewOf(root);
+    const { pageProblems } = await reviewOf(root);
     expect(pageProblems.flatMap(({ places }) => places).filter(({ text }) => text.includes('certificate check'))).toHaveLength(rows);
   });
 
@@ -69,7 +69,7 @@ app.get('/seats', async (req, res) => res.json(await db.query('SELECT id FROM se
     try { const quote = await fetch(process.env.QUOTE_URL); ${more} return quote; } catch (error) { if (attempt === 3) throw error; }
   }
 });`);
-    const { pageTables = [] } = await reviewOf(root);
+    const { pageTables } = await reviewOf(root);
     expect(pageTables.flatMap(({ rows }) => rows.map(({ cells }) => cells.at(-1)))).toEqual([key]);
   });
 

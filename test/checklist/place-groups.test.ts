@@ -22,7 +22,7 @@ hotspots: # section 9175d7cd
     # end of d6876eb9
 `;
 
-const groupsOf = ({ pageQuestions = [] }: Review) => pageQuestions.flatMap(({ groups = [] }) => groups);
+const groupsOf = ({ pageQuestions }: Review) => pageQuestions.flatMap(({ groups = [] }) => groups);
 const groupId = async (root: string): Promise<string> => groupsOf(await reviewOf(root))[0]?.id.slice(0, 8) ?? '';
 const summary = async (root: string): Promise<string> =>
   (await fallacies(root, 'review', '--format', 'summary')).stdout.replace(/\s+/g, ' ');

@@ -32,7 +32,7 @@ const recorded = (entries: object, files: Readonly<Record<string, string>> = {})
 
 const printed = async (root: string, ...argv: readonly string[]): Promise<string> =>
   (await fallacies(root, ...argv)).stdout.replace(/\s+/g, ' ');
-const timeouts = ({ systemRisks }: Review) => systemRisks?.find(({ id }) => id === 'no-timeout');
+const timeouts = ({ systemRisks }: Review) => systemRisks.find(({ id }) => id === 'no-timeout');
 const warnings = (review: Review): readonly string[] => entryWarnings(review).map(({ message }) => message);
 
 describe('the review of a service', () => {
@@ -89,7 +89,7 @@ describe('the review of a service', () => {
   it('keeps its rating that cites other code, and its owner of a problem that is gone', async () => {
     const guidelines = { '1 for cart': { rating: 'not met', places: ['stock/main.js:4'] } };
     const review = await reviewOf(recorded({ guidelines, triage: { 'dual-write for cart': { owner: 'Bo' } } }), '--service', 'cart');
-    expect(review.progress?.rated).toBe(1);
+    expect(review.progress.rated).toBe(1);
     expect(warnings(review)).toEqual([]);
     expect(review.triage).toMatchObject([{ owner: 'Bo', noLongerFound: {} }]);
   });
@@ -108,7 +108,7 @@ describe('the review of a service', () => {
       '--service',
       alias,
     );
-    expect([review.progress?.rated, review.conclusion?.meeting?.verdict]).toEqual([10, 'changes required']);
+    expect([review.progress.rated, review.conclusion?.meeting?.verdict]).toEqual([10, 'changes required']);
     expect(warnings(review)).toEqual([expect.stringContaining(`This entry for ${alias} does not count`)]);
   });
 });
@@ -118,7 +118,7 @@ describe('the review of the repository', () => {
     const triage = { 'no-timeout for cart': { dismissed: 'A proxy ends calls' }, 'no-timeout for till': { owner: 'Cy' } };
     const root = recorded({ ...OF_CART, triage });
     const review = await reviewOf(root);
-    expect([review.progress?.rated, review.conclusion, timeouts(review)?.count]).toEqual([0, undefined, 2]);
+    expect([review.progress.rated, review.conclusion, timeouts(review)?.count]).toEqual([0, undefined, 2]);
     expect(warnings(review)).toEqual([expect.stringContaining('The entries for till do not count')]);
     expect(await printed(root, 'review', '--format', 'summary')).toContain('cart: approved on 2026-03-02, chaired by Bo');
   });

@@ -12,8 +12,8 @@ const project = (main: string, files: Readonly<Record<string, string>> = {}): st
 const server = (code: string): string => `import express from 'express';\nconst app = express();\n${code}\napp.listen(3000);\n`;
 const page = async (root: string, ...flags: string[]): Promise<string> => (await fallacies(root, 'review', ...flags)).stdout;
 const json = async (root: string, ...flags: string[]): Promise<Review> => JSON.parse(await page(root, '--json', ...flags)) as Review;
-const sentences = ({ pageAgenda = [] }: Review): readonly string[] => pageAgenda.map(({ text }) => text);
-const riskOf = ({ systemRisks = [] }: Review, id: string) => systemRisks.find((risk) => risk.id === id);
+const sentences = ({ pageAgenda }: Review): readonly string[] => pageAgenda.map(({ text }) => text);
+const riskOf = ({ systemRisks }: Review, id: string) => systemRisks.find((risk) => risk.id === id);
 
 describe('the sentences of "Start here"', () => {
   it('set a service and a column as names, and speak of no request in a job', async () => {
@@ -102,7 +102,7 @@ async function receive(req, res) {
   res.sendStatus(200);
 }
 app.post('/hook', receive);`;
-    const { pageAgenda = [] } = await json(project(server(code)));
+    const { pageAgenda } = await json(project(server(code)));
     expect(pageAgenda.find(({ id }) => id === 'early-ack')?.text.match(/2xx/g)).toHaveLength(1);
   });
 
@@ -122,7 +122,7 @@ export async function index() { return fetch('https://search.example.com/', { ${
     const timed = Array.from({ length: 30 }, (_, index) => `await fetch('https://host${index}.example.com/', { ${TIMED} });\n`.repeat(2));
     const root = project(server(`app.get('/', async (req, res) => { ${timed.join('')} await fetch('https://slow.example.com/'); });`));
     const review = await json(root);
-    expect(review.pageDependencies?.at(-1)?.name).toBe('slow.example.com');
+    expect(review.pageDependencies.at(-1)?.name).toBe('slow.example.com');
     expect(violations('review', review)).toEqual([]);
     const [, table = ''] = (await page(root)).split('## Dependencies');
     expect(table.split(/<summary>\d+ more/)[0]).toContain('| slow.example.com |');

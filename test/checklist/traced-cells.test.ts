@@ -16,7 +16,7 @@ const server = (code: string, packages = {}, name = 'shop', folder = '') => ({
 async function rowsOf(files: Record<string, string>) {
   const review = JSON.parse((await fallacies(scratch({ '.git/': '', ...files }), 'review', '--json')).stdout) as Review;
   expect(violations('review', review)).toEqual([]);
-  return Object.fromEntries((review.pageDependencies ?? []).map((row) => [row.name, { awaitedByText: 'complete', ...row }]));
+  return Object.fromEntries(review.pageDependencies.map((row) => [row.name, { awaitedByText: 'complete', ...row }]));
 }
 
 it('tells a lost trace from a call that nothing awaits', async () => {

@@ -11,7 +11,7 @@ async function reviewOf(files: Record<string, string>): Promise<Review> {
 
 describe('what the review attributes to a service', () => {
   it('blames the worker for a repeated job, even if the producer makes the same write', async () => {
-    const { systemRisks = [] } = await reviewOf({
+    const { systemRisks } = await reviewOf({
       Procfile: 'web: node web.js\nsender: node sender.js\n',
       'sms.js': `import twilio from 'twilio'; const phone = twilio('a', 'b');
 export const text = (to) => phone.messages.create({ to, body: 'hello' });`,
@@ -26,7 +26,7 @@ new Worker('texts', async (job) => { await text(job.data.to); });`,
 
   it('gives a NestJS application context no routes', async () => {
     const start = (call: string) => `import { NestFactory } from '@nestjs/core'; import { Quotes } from './quotes.ts';\n${call};`;
-    const { services = [] } = await reviewOf({
+    const { services } = await reviewOf({
       Procfile: 'web: node main.ts\nbatch: node batch.ts\n',
       'quotes.ts': `import { Controller, Get, Module } from '@nestjs/common';
 @Controller('quotes') class QuotesController { @Get() list() { return fetch('https://rates.acme.dev'); } }
@@ -41,7 +41,7 @@ new Worker('texts', async (job) => { await text(job.data.to); });`,
   it('gives a NestJS microservice its gRPC methods, and no HTTP route', async () => {
     const start = (call: string) => `import { NestFactory } from '@nestjs/core'; import { Stock } from './stock.ts';
 const app = await NestFactory.${call}; await app.listen(80);`;
-    const { services = [], serviceDependencies = [] } = await reviewOf({
+    const { services, serviceDependencies } = await reviewOf({
       Procfile: 'web: node main.ts\nrpc: node rpc.ts\n',
       'stock.ts': `import { Controller, Get, Module } from '@nestjs/common'; import { GrpcMethod } from '@nestjs/microservices';
 @Controller() class Shelves { @Get() list() { return fetch('https://photos.acme.dev'); }
@@ -62,7 +62,7 @@ const app = await NestFactory.${call}; await app.listen(80);`;
     ["httpLink({ url: 'https://api.acme.dev' })", true],
     ['() => ({ op }) => bridge.send(op)', true],
   ])('lists the peer of a tRPC client only if its link can leave the process: %s', async (links, hasPeer) => {
-    const { serviceDependencies = [] } = await reviewOf({
+    const { serviceDependencies } = await reviewOf({
       'main.ts': `import { createTRPCClient, httpLink, loggerLink, unstable_localLink } from '@trpc/client';
 import { callTRPCProcedure } from '@trpc/server';
 const inProcess = (router) => () => ({ op }) => callTRPCProcedure({ router, path: op.path });

@@ -16,7 +16,7 @@ async function review(root: string): Promise<Review> {
 describe('a group of hotspots', () => {
   it('is one question about different callees, and shows each', async () => {
     const root = answerProject({ 'src/worker.js': WORKERS });
-    const { questions = [] } = await review(root);
+    const { questions } = await review(root);
     expect(questions.filter(({ question }) => question.includes('twice')).map(({ hotspots }) => hotspots?.length)).toEqual([2]);
     const bothMembers = /repeats `receipts\.sendMail`.*\n.*repeats `reminders\.sendMail`/;
     expect((await fallacies(root, 'answer', '--list')).stdout).toMatch(bothMembers);

@@ -41,7 +41,7 @@ describe('the dismissal of a risk', () => {
       sites: { total: 2, accepted: 2 },
       hotspots: [7, 8].map(() => ({ status: 'settled', dismissedBy: 'double-payment' })),
     });
-    expect(after.questions?.filter(({ hotspots }) => hotspots)).toEqual([]);
+    expect(after.questions.filter(({ hotspots }) => hotspots)).toEqual([]);
     expect((await fallacies(root, 'answer', '--list')).stdout).not.toContain('only once');
     expect((await fallacies(root, 'init', '--print')).stdout).not.toContain('only once');
   });
@@ -74,7 +74,7 @@ describe('the dismissal of a risk', () => {
 
   it('does not answer another question at the same site', async () => {
     const root = project();
-    const others = (await review(root)).systemRisks?.map(({ id }) => id).filter((id) => id !== 'double-payment') ?? [];
+    const others = (await review(root)).systemRisks.map(({ id }) => id).filter((id) => id !== 'double-payment');
     expect((await fallacies(root, 'answer', ...others, '--dismiss', 'Known.')).code).toBe(0);
     expect(openLines(await review(root))).toEqual([7, 8]);
   });

@@ -23,7 +23,7 @@ const note = (version: string, source = 'package.json', place = 'src/index.ts:2'
 const notesOf = async (root: string, ...argv: string[]) => (await checkJson(root, ...argv)).notes;
 const reviewOf = async (root: string, ...argv: string[]) =>
   JSON.parse((await fallacies(root, 'review', '--format', 'json', ...argv)).stdout) as Review;
-const spotsOf = ({ blindSpots = [] }: Review) => blindSpots.filter(({ kind }) => kind === 'uncovered version');
+const spotsOf = ({ blindSpots }: Review) => blindSpots.filter(({ kind }) => kind === 'uncovered version');
 
 const service = (name: string, range: string) => ({
   [`apps/${name}/package.json`]: manifest({ postgres: range, express: '^4' }, { name, scripts: { start: 'node src/index.ts' } }),

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { beforeAll, expect, it } from 'vitest';
-import type { Review } from '../../checklist/index.ts';
+import type { Review, StoredReview } from '../../checklist/index.ts';
 import { DEMO, DEMO_DATE } from '../report/reviews.ts';
 import { fallacies } from '../support/real-cli.ts';
 import type { CliResult } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
-const released = JSON.parse(readFileSync(new URL('../../fixtures/compatibility/review-v1.json', import.meta.url), 'utf8')) as Review;
+const released = JSON.parse(readFileSync(new URL('../../fixtures/compatibility/review-v1.json', import.meta.url), 'utf8')) as Review &
+  Required<StoredReview>;
 let whole: Review;
 let orders: Review;
 let shipping: Review;

@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { analyse, buildReview } from '../../src/index.ts';
-import { cached, cachedAndFresh } from '../cache/cached-review.ts';
-import { write } from '../support/git-repository.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -36,7 +34,6 @@ createRoot(document.body).render(<p onClick={() => fetch('https://shop.test/clic
 `,
 };
 
-const APART = [{ context: 'browser', critical: 0, high: 1, medium: 0, low: 0, unknown: 2 }];
 const parse = ({ stdout }: { stdout: string }) => JSON.parse(stdout) as Review;
 
 it('has the findings of check, whatever browser code does with a shared module', async () => {

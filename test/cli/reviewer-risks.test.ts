@@ -23,7 +23,7 @@ it("leads with a reviewer's risks, and dismisses a risk without changing the che
     { id: '2.5', rank: 2, what: 'Every till stops while the database fails over.' },
   ]);
   expect(review.guidelines[3]).toMatchObject({ verdict: 'fail', evidence: { breaks: 1 } });
-  expect(review.systemRisks?.map(({ id }) => id)).not.toContain('no-timeout');
+  expect(review.systemRisks.map(({ id }) => id)).not.toContain('no-timeout');
   expect(review.actions?.[0]).toMatchObject({ id: 'cursor', owner: 'bo', overdue: true });
   expect(stderr).toContain('The entry for deadbeef matches no risk or finding');
   expect((await fallacies(root, 'check', '--fail-on', 'low')).code).toBe(1);

@@ -5,6 +5,7 @@ import { placesOf, reviewOf } from '../support/places-project.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
+import { write } from '../support/git-repository.ts';
 
 const TOKEN = 'Xk4f8A7b6C5d4E3f2A1b0C9d8Qw';
 const route = (name: string, body = 'await settle(req.body);') =>
@@ -79,6 +80,19 @@ it('goes on from a single caller to its route, through a cycle', async () => {
     'registers `pay`',
     '`again` calls `pay`',
   ]);
+});
+
+it('hides the token of a router that nothing mounts', async () => {
+  const root = shop();
+  const router = route(`hook/${TOKEN}`, "await settle(req.body); await fetch('https://a.example');");
+  write(
+    root,
+    'src/hooks.js',
+    `import express from 'express';\nimport { settle } from './settle.js';\nexport const app = express.Router();\n${router}`,
+  );
+  for (const format of ['html', 'md', 'json', 'summary', 'brief', 'checklist'])
+    expect((await fallacies(root, 'review', '--format', format)).stdout, format).not.toContain(TOKEN);
+  expect(JSON.stringify(await reviewOf(root))).toContain('/hook/…');
 });
 
 it('hides the token of a route in every format, and keeps a long name', async () => {

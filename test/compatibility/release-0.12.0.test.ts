@@ -34,7 +34,7 @@ it('imports the owner that its page saved for those payments', async () => {
   rmSync(path.join(root, 'design-review.yml'));
   const saved = path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.12.0/answers.json');
   expect(await fallacies(root, 'answer', '--import', saved)).toMatchObject({ code: 0 });
-  expect((await review(root)).systemRisks?.find(({ id }) => id === 'double-payment')?.owner).toBe('payments team');
+  expect((await review(root)).systemRisks.find(({ id }) => id === 'double-payment')?.owner).toBe('payments team');
 });
 
 describe.each([

@@ -95,7 +95,7 @@ it('keeps every answer and risk, also of a hotspot that is gone or shares its ro
 });
 
 it('keeps the dependencies that were described, although one has no row and one was renamed', async () => {
-  const names = ({ pageDependencies = [] }: Review) => pageDependencies.map(({ name }) => name);
+  const names = ({ pageDependencies }: Review) => pageDependencies.map(({ name }) => name);
   const today = await review(ferry());
   expect(names(released).filter((name) => !names(today).includes(name))).toEqual(['Stripe', 'Host called by client.js']);
   expect(today.namedDependencies).toEqual(released.namedDependencies);

@@ -100,6 +100,6 @@ describe('a runnable example', () => {
 
   it('is a service in its review', async () => {
     const { stdout } = await fallacies(library(), 'review', 'examples/chat', '--format', 'json');
-    expect((JSON.parse(stdout) as Review).services?.map(({ directory }) => directory)).toEqual(['examples/chat']);
+    expect((JSON.parse(stdout) as Review).services.map(({ directory }) => directory)).toEqual(['examples/chat']);
   });
 });

@@ -43,7 +43,7 @@ it('starts a short file, which concurrent runs fill in place as Windows saved it
 
 it('asks about a group of hotspots first, settles it with one answer, and reopens only an edited member', async () => {
   const root = shop({ 'cart/fan-out.js': FAN_OUTS });
-  const firstQuestion = async () => (JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review).questions?.[0];
+  const firstQuestion = async () => (JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review).questions[0];
   const group = (await firstQuestion())?.hotspots ?? [];
   expect(group).toHaveLength(3);
   expect((await fallacies(root, 'answer', ...group, '--answer', 'yes', '--why', 'At most five.', '--by', 'team')).code).toBe(0);

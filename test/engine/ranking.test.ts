@@ -96,9 +96,7 @@ describe('the ranking of findings', () => {
 
   it('leads a review with the business call, however many routes send a metric', async () => {
     const counted = ['/a', '/b', '/c'].map((name) => route(name, 'count()')).join('');
-    const { systemRisks = [] } = await reviewOf(
-      server('api', METRICS + counted + route('/checkout', 'fetch(process.env.TAX_URL)', 'post')),
-    );
+    const { systemRisks } = await reviewOf(server('api', METRICS + counted + route('/checkout', 'fetch(process.env.TAX_URL)', 'post')));
     expect(systemRisks.find(({ id }) => id === 'no-timeout')).toMatchObject({ peer: '$TAX_URL', stakes: 'request', count: 2 });
   });
 });

@@ -19,7 +19,7 @@ function expectCompleteReview(files: Readonly<Record<string, string>>): Review {
   const work = (): Review => buildReview(analyseSync({ root, contexts: ['server'], preset: 'all', hotspots: true }, createFileHost(root)));
   const review = vm.runInNewContext('work()', { work }, { timeout: HANG_MS }) as Review;
   expect(review.looked.warnings).toEqual([]);
-  expect(review.blindSpots?.filter(({ kind }) => kind === 'source file' || kind === 'nothing judged')).toEqual([]);
+  expect(review.blindSpots.filter(({ kind }) => kind === 'source file' || kind === 'nothing judged')).toEqual([]);
   return review;
 }
 

@@ -93,10 +93,10 @@ export async function chargeTwice() {
   it('is a problem of the review that comes last, and stays out of "Start here"', async () => {
     const review = await reviewOf(service(mixed));
     expect(violations('review', review)).toEqual([]);
-    expect(new Set(review.pageAgenda?.map(({ at }) => at.path))).toEqual(new Set(['src/main.ts']));
-    expect(review.openWork?.at(-1)).toMatchObject({ unused: true, at: { path: 'src/pays.ts' } });
-    expect(review.systemRisks?.filter(({ unused, firstPage }) => unused && firstPage)).toEqual([]);
-    expect(review.systemRisks?.find(({ rule }) => rule === 'require-timeout')?.at.path).toBe('src/main.ts');
+    expect(new Set(review.pageAgenda.map(({ at }) => at.path))).toEqual(new Set(['src/main.ts']));
+    expect(review.openWork.at(-1)).toMatchObject({ unused: true, at: { path: 'src/pays.ts' } });
+    expect(review.systemRisks.filter(({ unused, firstPage }) => unused && firstPage)).toEqual([]);
+    expect(review.systemRisks.find(({ rule }) => rule === 'require-timeout')?.at.path).toBe('src/main.ts');
   });
 
   it('reads the same in ESLint, saved or not', () => {
@@ -265,7 +265,7 @@ describe('what 0.15.0 stored for a hotspot in unused code', () => {
       ),
     ].join(''),
   };
-  const problemLines = ({ pageProblems = [] }: Review) => pageProblems.flatMap(({ places }) => places.map(({ at }) => at.line));
+  const problemLines = ({ pageProblems }: Review) => pageProblems.flatMap(({ places }) => places.map(({ at }) => at.line));
 
   it('holds for the finding: a yes dismisses it, and a no stays a risk', async () => {
     const review = await reviewOf(service(stored));

@@ -3,7 +3,6 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { toChecklist, type Review } from '../../src/index.ts';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
-import { violations } from '../support/schemas.ts';
 import { scratch } from '../support/scratch.ts';
 import { itemOf, server } from '../system/support.ts';
 import { DEMO, DEMO_DATE } from './reviews.ts';

@@ -130,7 +130,7 @@ it('closes with the serious risks of the rules that are not covered, dismissed o
   const closing = section(draft, 'From static analysis');
   expect(closing).toMatch(/`unfenced-lock`[^]+\d+ lesser risks\. `fallacies review --evidence`/);
   expect(closing).not.toMatch(/double-payment|early-ack|dual-write/);
-  const lesser = (draft.systemRisks ?? []).filter(({ severity }) => severity === 'medium' || severity === 'low');
+  const lesser = draft.systemRisks.filter(({ severity }) => severity === 'medium' || severity === 'low');
   expect(lesser).not.toEqual([]);
   expect(toMarkdown({ ...draft, systemRisks: lesser })).not.toContain('From static analysis');
 });

@@ -9,7 +9,7 @@ const calling = (...urls: string[]) => reviewed(urls.map((url, index) => route(`
 
 describe('the review', () => {
   it.each(['b', 'a'])('with calls to hosts a and %s, describes the first and counts both', async (host) => {
-    const { systemRisks = [] } = await calling('https://a.acme.dev/x', `https://${host}.acme.dev/y`);
+    const { systemRisks } = await calling('https://a.acme.dev/x', `https://${host}.acme.dev/y`);
     expect(systemRisks.find(({ id }) => id === 'no-timeout')).toMatchObject({
       what: expect.stringMatching(/^api calls a\.acme\.dev with no timeout, in \w+ \/r0\.$/) as string,
       count: 2,
@@ -25,7 +25,7 @@ describe('the review', () => {
   });
 
   it('names a local peer with its port', async () => {
-    const { serviceDependencies = [] } = await calling('http://localhost:7001/a', 'https://a.acme.dev:8443/a');
+    const { serviceDependencies } = await calling('http://localhost:7001/a', 'https://a.acme.dev:8443/a');
     expect(serviceDependencies.map(({ peer }) => peer).sort()).toEqual(['a.acme.dev', 'localhost:7001']);
   });
 
@@ -42,7 +42,7 @@ describe('the review', () => {
   ])('with %s under a lock, says that the holder waits: %s', async (join, waits) => {
     const code = `${LOCKS} async function notify(ids) { const sent = ids.map((id) => fetch('https://a.acme.dev/' + id)); ${join} }\n`;
     const review = await reviewed(code + route('/a', "locks.using(['a'], 900, async () => { await notify([1]); })"));
-    expect(review.systemRisks?.some(({ id }) => id === 'call-under-lock')).toBe(waits);
+    expect(review.systemRisks.some(({ id }) => id === 'call-under-lock')).toBe(waits);
   });
 
   it.each([
@@ -67,7 +67,7 @@ describe('a shared wrapper', () => {
   });
 
   it('gives each Fastify plugin only its own prefix', async () => {
-    const { services = [] } = await reviewed(`import fastify, { type FastifyInstance } from 'fastify'; const http = fastify();
+    const { services } = await reviewed(`import fastify, { type FastifyInstance } from 'fastify'; const http = fastify();
       const typed = (plugin) => async (scope: FastifyInstance) => { await plugin(scope.withTypeProvider()); };
       http.register(typed(async (scope: FastifyInstance) => { scope.get('/one', () => 1); }), { prefix: '/a' });
       http.register(typed(async (scope: FastifyInstance) => { scope.get('/two', () => 2); }), { prefix: '/b' });`);

@@ -22,7 +22,7 @@ export async function inventoryOf(source: string | Files, ...argv: readonly stri
   const review = JSON.parse(stdout) as Review;
   expect(violations('review', review)).toEqual([]);
   expect(review.looked.warnings.filter(({ internal }) => internal)).toEqual([]);
-  return review.inventory ?? [];
+  return review.inventory;
 }
 
 /** The sentences of one kind, the most important first. */

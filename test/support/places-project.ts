@@ -44,7 +44,7 @@ export function placesProject(files: Readonly<Record<string, string>> = {}): str
 }
 
 export const reviewOf = async (root: string): Promise<Review> => JSON.parse((await fallacies(root, 'review', '--json')).stdout) as Review;
-export const placesOf = ({ pageQuestions = [] }: Review): readonly QuestionPlace[] => pageQuestions.flatMap(({ places }) => places);
+export const placesOf = ({ pageQuestions }: Review): readonly QuestionPlace[] => pageQuestions.flatMap(({ places }) => places);
 export const statesOf = async (root: string): Promise<readonly string[]> => placesOf(await reviewOf(root)).map(({ state }) => state);
 
 export function editJoin(root: string, from: string | RegExp, to: string): void {

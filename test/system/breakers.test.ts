@@ -25,7 +25,7 @@ const harbour = (code: string) => server('harbour', load + code, { axios: '1.7.0
 
 async function seenIn(code: string) {
   const review = await reviewOf(harbour(code));
-  return { review, item: itemOf(review, '2.1'), row: review.pageDependencies?.find(({ name }) => name === PEER) };
+  return { review, item: itemOf(review, '2.1'), row: review.pageDependencies.find(({ name }) => name === PEER) };
 }
 
 it.each([
@@ -77,7 +77,7 @@ it.each([
   expect(row?.breaker).toBe(`circuit breaker ${name}`);
   expect(item.evidence.map(({ note }) => note).join()).toContain(`${PEER} with circuit breaker ${name}.`);
   expect(item.verdict).toBe(outcome === 'passes' ? 'pass' : 'partial');
-  expect(review.pageQuestions?.some(({ id }) => id === 'breakers')).toBe(outcome === 'asks');
+  expect(review.pageQuestions.some(({ id }) => id === 'breakers')).toBe(outcome === 'asks');
 });
 
 it.each([
@@ -101,7 +101,7 @@ it("covers neither the breaker's own calls nor those after its last report", asy
   const { review } = await seenIn(
     own() + served("gate.check(); await gate.report(); await load(1); await gate.report(); await fetch('https://api.berthbook.io');"),
   );
-  expect(review.pageDependencies?.filter(({ breaker }) => breaker).map(({ name }) => name)).toEqual([PEER]);
+  expect(review.pageDependencies.filter(({ breaker }) => breaker).map(({ name }) => name)).toEqual([PEER]);
 });
 
 it.each([
@@ -112,12 +112,12 @@ it.each([
 ])('covers only calls whose outcome it can learn in %s', async (body, peers) => {
   const { review, row } = await seenIn(`${own()}async function note() { await fetch('https://api.berthbook.io'); }${served(body)}`);
   expect(row?.breaker).toBe('circuit breaker gate');
-  expect(review.pageDependencies?.filter(({ breaker }) => breaker)).toHaveLength(peers);
+  expect(review.pageDependencies.filter(({ breaker }) => breaker)).toHaveLength(peers);
 });
 
 it('lends no breaker to another service that shares the call', async () => {
   const shared = "import { load } from '../shared/load.js';";
-  const { serviceDependencies = [] } = await reviewOf({
+  const { serviceDependencies } = await reviewOf({
     'package.json': '{ "dependencies": { "axios": "1.7.0" } }',
     'shared/load.js': `${load}export { load };`,
     ...server('harbour', shared + filtered + fired, { opossum: '9.0.0' }),
@@ -128,7 +128,7 @@ it('lends no breaker to another service that shares the call', async () => {
 
 it('says which service has no breaker', async () => {
   const { pageNotes } = await reviewOf({ ...harbour(filtered + fired), ...server('kiosk', load + served('await load(1);')) });
-  expect(pageNotes?.map(({ text }) => text).join()).toContain('No circuit breaker was recognised in the code of kiosk.');
+  expect(pageNotes.map(({ text }) => text).join()).toContain('No circuit breaker was recognised in the code of kiosk.');
 });
 
 it.each([

@@ -50,7 +50,7 @@ const RESOLVED: readonly (readonly [output: string, files: Files])[] = [
 describe('a handler that a bundler names', () => {
   it.each(RESOLVED)('is found at %s through %j', async (output, files) => {
     const review = await reviewOf(project(output, files));
-    expect(review.services?.[0]?.entryPoints.map(({ at }) => at.path)).toEqual(['src/print/index.js']);
+    expect(review.services[0]?.entryPoints.map(({ at }) => at.path)).toEqual(['src/print/index.js']);
     expect(itemOf(review, '1.2').verdict).toBe('fail');
   });
 
@@ -73,6 +73,6 @@ describe('a handler that a bundler names', () => {
       'src/other/index.js': 'export default { scheduled() {} };',
       ...defined('rollup', `{ input: ${NAMED}, output: { dir: 'pkg' } }`),
     });
-    expect(services?.[0]?.entryPoints.map(({ name }) => name)).toEqual(['fetch']);
+    expect(services[0]?.entryPoints.map(({ name }) => name)).toEqual(['fetch']);
   });
 });

@@ -10,7 +10,7 @@ const chainsOf = (review: Review) =>
   modelOf(review)
     .chains.map(({ services, inferred }) => services.join(' ') + (inferred ? '?' : ''))
     .sort();
-const tableOf = ({ pageTables }: Review) => pageTables?.find(({ id }) => id === 'chain');
+const tableOf = ({ pageTables }: Review) => pageTables.find(({ id }) => id === 'chain');
 const asks = (url: string, path = '/next', method = 'get') => route(path, get(url), method);
 const typed = (name: string, code: string): Files => ({ ...server(name, "import './code.ts';"), [`${name}/code.ts`]: code });
 const behind = {
@@ -106,7 +106,7 @@ it.each([
 ])('counts a caller as waiting for a peer only if it knows the route: %s', async (_, code, waits) => {
   const stock = route('/goods', '1') + route('/other', '1') + asks('http://pricing/about', '/goods', 'post');
   const review = await reviewOf({ ...server('web', forward + code), ...server('stock', stock), ...server('pricing') });
-  const row = review.pageDependencies?.find(({ name }) => name === 'pricing');
+  const row = review.pageDependencies.find(({ name }) => name === 'pricing');
   expect(row?.awaitedBy?.map(({ entryPoints }) => entryPoints.length)).toEqual(waits ? [1, 1] : [1]);
   expect(row?.awaitedByText).toBe(waits ? '1 entry point, reached from web' : undefined);
 });

@@ -41,7 +41,7 @@ const notes = (review: Review, id: string): string =>
   itemOf(review, id)
     .evidence.map(({ note }) => note)
     .join('\n');
-const consumed = ({ serviceDependencies = [] }: Review): string[] => serviceDependencies.flatMap(({ consumes }) => consumes).sort();
+const consumed = ({ serviceDependencies }: Review): string[] => serviceDependencies.flatMap(({ consumes }) => consumes).sort();
 
 describe('the timeout of a function', () => {
   it.each<[string, Files, string]>([
@@ -192,7 +192,7 @@ describe('event sources', () => {
       export const run = () =>
         new EventBridgeClient().send(new PutEventsCommand({ Entries: [{ DetailType: process.env.DETAIL_TYPE }] }));`;
     const review = await reviewOf({ ...cdk(fn("environment: { DETAIL_TYPE: 'paid' }")), 'src/send.js': code });
-    expect(review.serviceDependencies?.flatMap(({ publishes }) => publishes)).toEqual(['paid']);
+    expect(review.serviceDependencies.flatMap(({ publishes }) => publishes)).toEqual(['paid']);
   });
 });
 

@@ -44,7 +44,7 @@ describe('a package that is not in the catalog', () => {
     ['sdk.transaction(async () => {})', ['store']],
   ])('with the call %s is a blind spot for %j', async (call, kinds) => {
     const code = `import sdk from '@acme/estate';\napp.post('/a', async (req, res) => { const { name } = req.body; res.json(await ${call}); });`;
-    const { blindSpots = [] } = await reviewOf(server('api', code, { '@acme/estate': '1.0.0' }));
+    const { blindSpots } = await reviewOf(server('api', code, { '@acme/estate': '1.0.0' }));
     expect(blindSpots.map(({ kind }) => kind)).toEqual(kinds.map((kind) => `unknown ${kind} package`));
   });
 
@@ -96,7 +96,7 @@ describe('a claim of absence', () => {
   it('is no risk when an unread manifest could hold the thing', async () => {
     const review = await reviewOf({ ...two, 'k8s/production.yaml': broken });
     expect(verdicts(review, '9.5', '5.3', '9.3')).toEqual(['partial', 'partial', 'fail']);
-    expect(review.systemRisks?.map(({ id }) => id)).not.toContain('capacity');
+    expect(review.systemRisks.map(({ id }) => id)).not.toContain('capacity');
   });
 
   it('stands when the unread file is of another service or tool', async () => {

@@ -98,7 +98,7 @@ describe('coordination services', () => {
 
   it('an election is inventoried, and makes the lock items apply', async () => {
     const review = await reviewOf(server('api', etcd));
-    expect(review.pageTables?.find(({ id }) => id === 'locks')?.rows).toHaveLength(1);
+    expect(review.pageTables.find(({ id }) => id === 'locks')?.rows).toHaveLength(1);
     expect(['6.1', '7.6', '8.1'].map((id) => itemOf(review, id).verdict)).not.toContain('n/a');
   });
 

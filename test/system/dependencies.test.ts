@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { reviewOf, route, server, type Files } from './support.ts';
 
-const peersOf = ({ serviceDependencies = [] }: Review): string[] => serviceDependencies.map(({ peer }) => peer);
+const peersOf = ({ serviceDependencies }: Review): string[] => serviceDependencies.map(({ peer }) => peer);
 
 describe('a store that is known by a method', () => {
   const lock = JSON.stringify({ lockfileVersion: 3, packages: { '': {}, 'node_modules/mongodb': { version: '6.3.0' } } });
@@ -19,7 +19,7 @@ describe('a store that is known by a method', () => {
   });
 });
 
-const riskOf = async (files: Files, id: string) => (await reviewOf(files)).systemRisks?.find((risk) => risk.id === id);
+const riskOf = async (files: Files, id: string) => (await reviewOf(files)).systemRisks.find((risk) => risk.id === id);
 
 it.each([
   ['got.post(url)', false],
@@ -27,7 +27,7 @@ it.each([
   ['got.extend({ timeout: 900 }).post(url)', false],
 ])('%s is retried by its library: %s', async (call, isRetried) => {
   const code = `import got from 'got';\nconst url = 'https://a.acme.dev';\n${route('/a', call)}`;
-  const { serviceDependencies = [] } = await reviewOf(server('api', code, { got: '11.8.6' }));
+  const { serviceDependencies } = await reviewOf(server('api', code, { got: '11.8.6' }));
   expect(serviceDependencies.map(({ retries }) => retries.length > 0)).toEqual([isRetried]);
 });
 

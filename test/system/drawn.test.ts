@@ -5,8 +5,8 @@ import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 import { type Files, reviewOf, route, server } from './support.ts';
 
-const rows = ({ pageDependencies = [] }: Review) => pageDependencies.map(({ name }) => name).sort();
-const peersOf = ({ serviceDependencies = [] }: Review, name: string) =>
+const rows = ({ pageDependencies }: Review) => pageDependencies.map(({ name }) => name).sort();
+const peersOf = ({ serviceDependencies }: Review, name: string) =>
   serviceDependencies.flatMap(({ service, peer }) => (service === name ? peer : [])).sort();
 
 async function printed(files: Files, format: string): Promise<string> {
@@ -88,13 +88,13 @@ export async function index() { return fetch('https://search.acme.dev/'); }`,
     ...product(`async (job) => { await tasks.index(); await ${use}; }`, "import { held } from './held.js';"),
     'src/held.js': `import { mail } from './mail.js';\nexport const held = ${held};`,
   });
-  const workerOf = ({ services = [] }: Review) => services.find(({ kind }) => kind === 'worker')?.name ?? '';
+  const workerOf = ({ services }: Review) => services.find(({ kind }) => kind === 'worker')?.name ?? '';
   const hosts = (review: Review) => peersOf(review, workerOf(review)).filter((peer) => peer.endsWith('.acme.dev'));
 
   it('lead only to what its handlers reach, while the row and the finding stay', async () => {
     const review = await reviewOf(product(INDEX));
     expect(hosts(review)).toEqual(['search.acme.dev']);
-    expect(review.pageDependencies?.find(({ name }) => name === 'mail.acme.dev')?.users).toHaveLength(1);
+    expect(review.pageDependencies.find(({ name }) => name === 'mail.acme.dev')?.users).toHaveLength(1);
     const own = await reviewOf(product(INDEX), '--service', workerOf(review));
     expect(rows(own)).not.toContain('mail.acme.dev');
     expect(own.findings.map(({ location }) => location.path)).toContain('src/mail.js');
@@ -146,7 +146,7 @@ describe('the map and its table', () => {
   });
 
   it('mark an unknown cell and explain the mark, but spell out a missing timeout', async () => {
-    const { pageDependencies = [] } = await reviewOf(FILES);
+    const { pageDependencies } = await reviewOf(FILES);
     expect(pageDependencies.find(({ name }) => name.includes('Cosmos'))?.unknownCells).toEqual(['timeout', 'retries', 'awaitedBy']);
     expect(pageDependencies.find(({ name }) => name === 'stock.acme.dev')?.unknownCells).toBeUndefined();
     const [markdown, html, summary] = [await printed(FILES, 'md'), await printed(FILES, 'html'), await printed(FILES, 'summary')];

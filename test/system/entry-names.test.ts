@@ -7,7 +7,7 @@ const CALL = "fetch('https://stock.acme.dev')";
 const HANDLER = `async (event) => { await ${CALL}; }`;
 
 const namesOf = (entries: readonly { name: string }[] = []): readonly string[] => entries.map(({ name }) => name).sort();
-const listed = ({ services }: Review): readonly string[] => namesOf(services?.[0]?.entryPoints);
+const listed = ({ services }: Review): readonly string[] => namesOf(services[0]?.entryPoints);
 
 describe('entry points of the same name', () => {
   const lambdas: Files = {

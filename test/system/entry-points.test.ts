@@ -191,7 +191,7 @@ describe('a server without routes', () => {
     [false, "import express from 'express'; express().get('/', (req, res) => res.end());"],
     [false, "import { NestFactory } from '@nestjs/core'; NestFactory.createApplicationContext(App);"],
   ])('is a blind spot (%s): %s', async (expected, code) => {
-    const { blindSpots = [] } = await reviewOf(service('api', code));
+    const { blindSpots } = await reviewOf(service('api', code));
     expect(blindSpots.some(({ kind, blocks }) => kind === 'routes not found' && blocks.includes('1.2'))).toBe(expected);
   });
 });

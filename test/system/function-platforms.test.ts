@@ -17,7 +17,7 @@ function frontEnd(...names: readonly string[]): Files {
   return { ...manifest('react', 'react-dom', 'vite', ...names), 'index.html': '', 'src/App.tsx': component };
 }
 
-function entriesOf({ services = [] }: Review): string[] {
+function entriesOf({ services }: Review): string[] {
   return services.flatMap(({ entryPoints }) => entryPoints.map(({ by, name }) => (by === 'request' ? name : `${by}: ${name}`))).sort();
 }
 
@@ -230,15 +230,15 @@ describe('a server beside its front end', () => {
   it.each(rows)('%s', async (_title, platform, entries, files) => {
     const review = await reviewOf(files);
     expect(entriesOf(review)).toEqual(entries);
-    expect(review.services?.map((service) => [service.kind, service.platform])).toEqual([[platform ? 'function' : 'server', platform]]);
-    expect(review.serviceDependencies?.map(({ peer }) => peer)).toEqual(['rates.acme.io']);
+    expect(review.services.map((service) => [service.kind, service.platform])).toEqual([[platform ? 'function' : 'server', platform]]);
+    expect(review.serviceDependencies.map(({ peer }) => peer)).toEqual(['rates.acme.io']);
     expect(itemOf(review, '1.1').verdict).toBe('fail');
     const failed = review.guidelines.flatMap(({ items }) => items).filter(({ verdict }) => verdict === 'fail');
     expect(failed.flatMap(({ evidence }) => evidence).filter(({ note }) => /SIGTERM|probe|health/.test(note))).toEqual([]);
   });
 
   it('keeps function folders apart from the application beside them', async () => {
-    const { services = [] } = await reviewOf({ ...manifest('next', 'convex'), ...nextRoute, ...supabase, ...convex, 'vercel.json': '{}' });
+    const { services } = await reviewOf({ ...manifest('next', 'convex'), ...nextRoute, ...supabase, ...convex, 'vercel.json': '{}' });
     expect(services.map(({ name, platform, entryPoints }) => [name, platform, entryPoints.length])).toEqual([
       ['convex', 'convex', 1],
       ['shop', 'vercel', 1],

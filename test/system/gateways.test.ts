@@ -8,10 +8,10 @@ const cases = readCases(path.resolve(import.meta.dirname, '../../fixtures/cases'
 
 async function reviewed(name: string) {
   const review = await reviewOf(Object.fromEntries(cases.find((one) => one.name === `gateways/${name}`)?.files ?? []));
-  const entriesOf = (service: string) => review.services?.find((one) => one.name === service)?.entryPoints.map((one) => one.name) ?? [];
+  const entriesOf = (service: string) => review.services.find((one) => one.name === service)?.entryPoints.map((one) => one.name) ?? [];
   const waitingFor = (peer: string) =>
     review.serviceDependencies
-      ?.find((row) => row.peer === peer)
+      .find((row) => row.peer === peer)
       ?.failsWith.flatMap(({ service, entryPoints }) => entryPoints.map((index) => entriesOf(service)[index]));
   return { review, entriesOf, waitingFor };
 }
@@ -57,7 +57,7 @@ it.each([
     const table = [{ url: '/a', proxy: { target: 'http://users' } }, { url: '/b', proxy: { target: 'http://stock' } }];
     table.forEach((one) => app.use(one.url, createProxyMiddleware(${options})));`;
   const review = await reviewOf({ ...server('web', code), ...server('users'), ...server('stock') });
-  expect(review.serviceDependencies?.map(({ peer, timeouts }) => `${peer}: ${timeouts.map(({ state }) => state).join()}`)).toEqual([
+  expect(review.serviceDependencies.map(({ peer, timeouts }) => `${peer}: ${timeouts.map(({ state }) => state).join()}`)).toEqual([
     `stock: ${timeout}`,
     `users: ${timeout}`,
   ]);

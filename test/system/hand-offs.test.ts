@@ -16,7 +16,7 @@ function rowsOf({ workers = [] }: Review): readonly string[] {
   return workers.map(({ kind, name, driver, attempts }) => [kind, name, driver[0]?.text, attempts[0]?.text].join(' | ')).sort();
 }
 
-function entriesOf({ services = [] }: Review): readonly string[] {
+function entriesOf({ services }: Review): readonly string[] {
   return services.flatMap(({ entryPoints }) => entryPoints.map(({ name }) => name));
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toMarkdown } from '../../src/report/index.ts';
 import { get, itemOf, reviewOf, route, server, workload, type Files } from './support.ts';
 
-const riskOf = async (files: Files, id: string) => (await reviewOf(files)).systemRisks?.find((risk) => risk.id === id);
+const riskOf = async (files: Files, id: string) => (await reviewOf(files)).systemRisks.find((risk) => risk.id === id);
 
 describe('a health route', () => {
   const api = server('api', "app.get('/healthz', (req, res) => res.end());\n" + route('/a', get('https://a.acme.dev')));
@@ -13,7 +13,7 @@ describe('a health route', () => {
 
   it('is a practice while no readiness probe calls it', async () => {
     const review = await reviewOf({ ...api, ...workload('api') });
-    expect(review.systemRisks?.find(({ id }) => id === 'no-health-check')).toMatchObject({ severity: 'low', practice: true });
+    expect(review.systemRisks.find(({ id }) => id === 'no-health-check')).toMatchObject({ severity: 'low', practice: true });
     expect(toMarkdown(review)).toContain('has no readiness probe');
     expect(toMarkdown(review)).not.toContain('**No health check shows');
   });
@@ -21,7 +21,7 @@ describe('a health route', () => {
   it('is a problem if a readiness probe calls it, also beside a service without a probe', async () => {
     const container = { readinessProbe: { httpGet: { path: '/healthz', port: 3000 } } };
     const review = await reviewOf({ ...api, ...workload('api', { container }), ...server('admin'), ...workload('admin') });
-    const risk = review.systemRisks?.find(({ id }) => id === 'no-health-check');
+    const risk = review.systemRisks.find(({ id }) => id === 'no-health-check');
     expect(risk).toMatchObject({ severity: 'high', service: 'api' });
     expect(risk).not.toHaveProperty('practice');
     expect(toMarkdown(review)).toContain('**No health check shows when the service cannot work** (high');

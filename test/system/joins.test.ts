@@ -186,7 +186,7 @@ describe('joins by message', () => {
       ...workload('far', { env: { BROKER: 'other:9092' } }),
     });
     expect(edges(review)).toEqual(['web ~> mail']);
-    expect(review.serviceDependencies?.filter((row) => row.service === 'web')).toMatchObject([
+    expect(review.serviceDependencies.filter((row) => row.service === 'web')).toMatchObject([
       { peerKind: 'broker' },
       { via: 'topic paid', publishes: ['paid'], failsWith: [] },
     ]);
@@ -273,7 +273,7 @@ describe('joins by message', () => {
   ])('names a blind spot only for an unresolved topic: %s', async (topic, expected) => {
     const review = await reviewOf({ ...server('web', sends(topic)), ...server('mail', reads("'paid'")) });
     expect(edges(review)).toEqual([]);
-    expect(review.blindSpots?.map(({ kind }) => kind)).toEqual(expected);
+    expect(review.blindSpots.map(({ kind }) => kind)).toEqual(expected);
   });
 
   it('matches an injected queue', async () => {
@@ -332,6 +332,6 @@ describe('joins by RPC service', () => {
       ...typed('stock', serves.replaceAll('People', 'Other')),
     });
     expect(edges(review)).toEqual(['web -> users?']);
-    expect(review.serviceDependencies?.filter((row) => row.service === 'web')).toHaveLength(1);
+    expect(review.serviceDependencies.filter((row) => row.service === 'web')).toHaveLength(1);
   });
 });

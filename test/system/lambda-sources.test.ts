@@ -62,7 +62,7 @@ describe('the Serverless stage', () => {
   ])('is production %#', async (files) => {
     const review = await reviewOf(files);
     expect(itemOf(review, '1.2').verdict).toBe('fail');
-    expect(review.services?.[0]?.variant).toEqual({ judged: 'stage prod', others: ['stage dev'] });
+    expect(review.services[0]?.variant).toEqual({ judged: 'stage prod', others: ['stage dev'] });
   });
 
   it('follows the setting', async () => {

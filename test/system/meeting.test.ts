@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Review } from '../../checklist/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -19,26 +18,11 @@ function consumerOf(topic: string, work: string): string {
   return `void (async () => { const one = consumer(); await one.subscribe({ topic: '${topic}' }); await one.run({ eachMessage: async ({ message }) => { if (!(await ready(message))) return; ${work} } }); })();`;
 }
 
-/** The unread condition keeps the rule from deciding. */
-const CLAIM = `setInterval(async () => {
-  const { rows } = await pool.query("SELECT id FROM jobs WHERE status = 'pending' LIMIT 5 FOR UPDATE SKIP LOCKED");
-  for (const { id } of rows) {
-    await pool.query("UPDATE jobs SET status = 'processing', started_at = now() WHERE id = $1 AND status = 'pending'", [id]);
-    await ready(id);
-    await pool.query("UPDATE jobs SET status = 'done' WHERE id = $1 AND " + process.env.FILTER, [id]);
-  }
-}, 5000);
-setInterval(() => pool.query("UPDATE jobs SET status = 'pending' WHERE status = 'processing' AND started_at < now() - interval '5 minutes'"), 60000);`;
-
 function project(...lines: string[]): string {
   return scratch({
     'package.json': JSON.stringify({ name: 'shop', scripts: { start: 'tsx main.ts' } }),
     'main.ts': [PRELUDE, ...lines].join('\n'),
   });
-}
-
-async function reviewOf(root: string): Promise<Review> {
-  return JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout) as Review;
 }
 
 async function consumerHotspot(work: string) {
@@ -66,10 +50,10 @@ describe("a consumer's hotspot", () => {
   });
 });
 
-describe('Ask in the meeting', () => {
+describe('the hotspots of consumers', () => {
   const WORK = [consumerOf('orders', CREATION), consumerOf('news', BULK), consumerOf('hello', MAIL), consumerOf('top-ups', CREDIT)];
 
-  it('gives check the same order', async () => {
+  it('are listed by the harm of the repeated write', async () => {
     const { stdout } = await fallacies(project(...WORK), 'check', '--rule', 'require-idempotency-key');
     expect([...stdout.matchAll(/main\.ts:(\d+):\d+ {2}hotspot/g)].map(([, line]) => Number(line))).toEqual([8, 6, 5]);
   });

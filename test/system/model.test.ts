@@ -7,10 +7,10 @@ import { scratch } from '../support/scratch.ts';
 import { failures, get, istio, itemOf, lambda, retrying, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';
 import { modelOf, waitingEntries } from '../support/system-model.ts';
 
-const edges = ({ serviceDependencies = [] }: Review): readonly string[] =>
+const edges = ({ serviceDependencies }: Review): readonly string[] =>
   serviceDependencies.map(({ service: from, peer }) => `${from} → ${peer}`);
 
-function failingWith({ services = [], serviceDependencies = [] }: Review, peer: string): readonly string[] {
+function failingWith({ services, serviceDependencies }: Review, peer: string): readonly string[] {
   return serviceDependencies
     .filter((row) => row.peer === peer)
     .flatMap(({ failsWith }) => failsWith)
@@ -59,7 +59,7 @@ const shop: Files = {
 describe('the system model', () => {
   it('joins services, peers and topics', async () => {
     const review = await reviewOf(shop);
-    expect(review.services?.map(({ name, kind, analysed, language }) => `${name} ${analysed ? kind : language}`)).toEqual([
+    expect(review.services.map(({ name, kind, analysed, language }) => `${name} ${analysed ? kind : language}`)).toEqual([
       'mail worker',
       'orders server',
       'web server',
@@ -119,7 +119,7 @@ describe('the system model', () => {
         }`,
     });
     expect(edges(review)).toEqual(['mail → NATS Streaming', 'mail → mail.acme.dev', 'sms → NATS Streaming', 'sms → sms.acme.dev']);
-    expect(review.services?.map(({ entryPoints }) => entryPoints.map(({ name }) => name))).toEqual([['on mail'], ['on sms']]);
+    expect(review.services.map(({ entryPoints }) => entryPoints.map(({ name }) => name))).toEqual([['on mail'], ['on sms']]);
   });
 
   it('names a resolver by its method, and joins a GraphQL client to its link', async () => {
@@ -161,7 +161,7 @@ describe('the system model', () => {
       app.post('/users', async (req, res) => { await User.findOne({}); const user = User.build(req.body); await user.save(); res.end(); });`,
       ),
     );
-    expect(review.serviceDependencies?.map(({ calls, idempotency }) => [calls, idempotency])).toEqual([[2, 'unknown']]);
+    expect(review.serviceDependencies.map(({ calls, idempotency }) => [calls, idempotency])).toEqual([[2, 'unknown']]);
   });
 
   it('prints no credentials', async () => {
@@ -185,7 +185,7 @@ describe('the system model', () => {
 
 describe('a review', () => {
   it('ranks lost work first, and replicas and breakers low', async () => {
-    const { systemRisks = [] } = await reviewOf(shop);
+    const { systemRisks } = await reviewOf(shop);
     expect(systemRisks.slice(0, 4).map(({ id }) => id)).toEqual(['poison-message', 'dual-write', 'no-timeout', 'no-drain']);
     expect(systemRisks.filter(({ id }) => id === 'capacity' || id === 'no-breaker').map(({ severity }) => severity)).toEqual([
       'low',
@@ -198,7 +198,7 @@ describe('a review', () => {
   });
 
   it('asks about the code of the repository', async () => {
-    const { questions = [] } = await reviewOf(shop);
+    const { questions } = await reviewOf(shop);
     expect(questions[0]?.question).toMatch(/^`stripe.charges.create` moves money/);
     const general = questions.find(({ hotspots }) => hotspots === undefined);
     expect(general?.question).toBe('If orders crashes right after Stripe moves the money, what reconciles the payment?');

@@ -13,7 +13,7 @@ function using(names: string, code: string, from = PACKAGE): Files {
   };
 }
 
-const kindsIn = ({ blindSpots = [] }: Review): string =>
+const kindsIn = ({ blindSpots }: Review): string =>
   blindSpots
     .flatMap(({ kind }) => /^unknown (\w+) package$/.exec(kind)?.[1] ?? [])
     .sort()

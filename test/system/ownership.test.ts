@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { reviewOf, route, server, type Files } from './support.ts';
 
-function blamed({ services = [] }: Review): readonly string[] {
+function blamed({ services }: Review): readonly string[] {
   return services.filter(({ findings }) => findings.length > 0).map(({ name }) => name);
 }
 
@@ -17,8 +17,8 @@ describe('shared code', () => {
   it.each(['open().sell()', 'wrap(open()).sell()', 'later(open().sell)'])('belongs to the service that runs %s', async (use) => {
     const review = await reviewOf(system(use));
     expect(blamed(review)).toEqual(['shop']);
-    expect(review.serviceDependencies?.map(({ service }) => service)).toEqual(['shop']);
-    expect(review.systemRisks?.find(({ id }) => id === 'no-timeout')?.services).toEqual(['shop']);
+    expect(review.serviceDependencies.map(({ service }) => service)).toEqual(['shop']);
+    expect(review.systemRisks.find(({ id }) => id === 'no-timeout')?.services).toEqual(['shop']);
   });
 
   it('is left out of the review of a service that never calls it', async () => {
@@ -31,7 +31,7 @@ describe('shared code', () => {
 
   it('names the file if no caller is known, and stays in the review of each importer', async () => {
     const files = system('plugin.run(open())');
-    const risk = (await reviewOf(files)).systemRisks?.find(({ id }) => id === 'no-timeout');
+    const risk = (await reviewOf(files)).systemRisks.find(({ id }) => id === 'no-timeout');
     expect(risk?.services).toEqual([]);
     expect(risk?.what).toMatch(/^Shared code in shared\/store\.js /);
     expect((await reviewOf(files, '--service', 'shop')).findings).toHaveLength(1);
@@ -75,6 +75,6 @@ describe('a package that another imports', () => {
       [`${folder}/stock/index.js`]: "import './run.js'; export const version = 1;",
       [`${folder}/stock/run.js`]: code,
     });
-    expect(review.services?.filter(({ kind }) => kind !== 'unassigned').map(({ name }) => name)).toEqual(expected);
+    expect(review.services.filter(({ kind }) => kind !== 'unassigned').map(({ name }) => name)).toEqual(expected);
   });
 });

@@ -5,7 +5,7 @@ import { scratch } from '../support/scratch.ts';
 import { get, itemOf, reviewOf, route, server, service, workload, type Files } from './support.ts';
 import { modelOf } from '../support/system-model.ts';
 
-const peersIn = ({ serviceDependencies = [] }: Review): readonly string[] => serviceDependencies.map(({ peer }) => peer);
+const peersIn = ({ serviceDependencies }: Review): readonly string[] => serviceDependencies.map(({ peer }) => peer);
 const app = (code: string, dependencies: Files = {}): Files => ({
   'package.json': JSON.stringify({ name: 'app', dependencies }),
   'src/main.ts': code,
@@ -33,7 +33,7 @@ const slack = "import { WebClient } from '@slack/web-api'; const slack = new Web
 
 describe('peer names', () => {
   it('names the client whose option reconnects', async () => {
-    const { systemRisks = [] } = await reviewOf(
+    const { systemRisks } = await reviewOf(
       app(`${slack} import Redis from 'ioredis'; const redis = new Redis({ retryStrategy: () => 100 });${run("redis.get('a')")}`),
     );
     expect(systemRisks.map(({ what }) => what).join(' ')).toContain('retries its connection to Redis with no attempt limit seen.');
@@ -164,7 +164,7 @@ describe('peer names', () => {
       ...service('mailer', `import { Worker } from 'bullmq'; new Worker('mail', async () => {}, ${options});`),
       ...workload('redis', { container: { image: 'redis' } }),
     });
-    expect(review.serviceDependencies?.[0]).toMatchObject({ peerKind: 'broker', peerType: 'queue', peerProduct: 'BullMQ' });
+    expect(review.serviceDependencies[0]).toMatchObject({ peerKind: 'broker', peerType: 'queue', peerProduct: 'BullMQ' });
     expect(modelOf(review).topics).toMatchObject([{ name: 'mail', broker: 'BullMQ on Redis', publishers: ['api'], consumers: ['mailer'] }]);
   });
 });
@@ -173,7 +173,7 @@ describe('a name proves nothing', () => {
   it.each(['https://api.acme.dev', 'https://v3.recurly.com'])('an untraced SDK blocks passes beside a request to %s', async (url) => {
     const review = await reviewOf(server('api', `import { Client } from 'recurly'; new Client('key');${route('/a', get(url))}`));
     expect(['1.1', '1.6'].map((id) => itemOf(review, id).verdict)).toEqual(['partial', 'partial']);
-    expect(review.blindSpots?.map(({ kind }) => kind)).toContain('untraced client');
+    expect(review.blindSpots.map(({ kind }) => kind)).toContain('untraced client');
   });
 
   it('a request through a broker still needs a breaker, and its chain is open', async () => {

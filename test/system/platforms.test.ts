@@ -16,11 +16,11 @@ const onQueue = 'export default { async queue(batch) { for (const message of bat
 const d1 = '[[d1_databases]]\nbinding = "DB"\ndatabase_name = "shop"\n';
 const producer = '[[queues.producers]]\nbinding = "JOBS"\nqueue = "jobs"\n';
 
-function edges({ serviceDependencies = [] }: Review): string[] {
+function edges({ serviceDependencies }: Review): string[] {
   return serviceDependencies.map(({ service, peer, calls, inferred }) => `${service} > ${peer}${inferred ? '?' : ''}: ${calls}`);
 }
 
-function entryNames({ services = [] }: Review): string[] {
+function entryNames({ services }: Review): string[] {
   return services.flatMap(({ entryPoints }) => entryPoints.map(({ by, name }) => `${by} ${name}`)).sort();
 }
 
@@ -50,7 +50,7 @@ describe('Cloudflare Workers', () => {
       ),
     );
     expect(edges(review)).toEqual(['api > Cloudflare KV (SESSIONS): 2']);
-    expect(review.serviceDependencies?.[0]?.failsWith).toEqual([{ service: 'api', entryPoints: [0] }]);
+    expect(review.serviceDependencies[0]?.failsWith).toEqual([{ service: 'api', entryPoints: [0] }]);
   });
 
   it('gives the queries of an ORM to its D1 database', async () => {
@@ -100,8 +100,8 @@ describe('Cloudflare Workers', () => {
           "ai": { "binding": "AI" }, } } }`,
     });
     expect(edges(review)).toEqual(['rates > Cloudflare Workers AI: 0', 'rates > rates.acme.dev: 1']);
-    expect(review.serviceDependencies?.[0]?.at).toMatchObject([{ path: 'wrangler.jsonc', line: 4 }]);
-    expect(review.services?.[0]?.variant).toEqual({ judged: 'wrangler.jsonc (env.production)', others: ['wrangler.jsonc'] });
+    expect(review.serviceDependencies[0]?.at).toMatchObject([{ path: 'wrangler.jsonc', line: 4 }]);
+    expect(review.services[0]?.variant).toEqual({ judged: 'wrangler.jsonc (env.production)', others: ['wrangler.jsonc'] });
     expect(entryNames(review)).toEqual(['cron scheduled (0 * * * *)']);
     expect(JSON.stringify(review)).not.toContain('hunter2');
   });
@@ -147,7 +147,7 @@ describe('Vercel', () => {
 
   it('still judges the shutdown of a project that is also a container', async () => {
     const review = await reviewOf({ ...server('shop'), 'shop/vercel.json': '{}', 'shop/api/index.js': "import '../main.js';" });
-    expect(review.services?.map(({ name, kind, platform }) => [name, kind, platform])).toEqual([['shop', 'server', undefined]]);
+    expect(review.services.map(({ name, kind, platform }) => [name, kind, platform])).toEqual([['shop', 'server', undefined]]);
   });
 
   it('limits a Next.js route in a route group', async () => {
@@ -189,7 +189,7 @@ describe('Procfile and Fly.io', () => {
       'stock/fly.toml': `app = "acme-stock"\n${setting}\n[http_service]\nmin_machines_running = 2
         [[http_service.checks]]\npath = "/about"\n[[vm]]\nmemory = "1gb"`,
     });
-    expect(review.services?.[0]).toMatchObject({ name: 'stock', platform: 'fly', replicas: 2 });
+    expect(review.services[0]).toMatchObject({ name: 'stock', platform: 'fly', replicas: 2 });
     expect(edges(review)).toEqual(['web > stock: 1']);
     expect(JSON.stringify(review).includes('Set kill_signal to SIGTERM')).toBe(isUndecided);
     expect(allFailures(review)).not.toContain('SIGINT');
@@ -237,7 +237,7 @@ it.each([
   ['account_id = "a"', false],
   ['[ai]\nbinding = "AI"', true],
 ])('a site with %j is a function: %s', async (config, expected) => {
-  const { services = [] } = await reviewOf({
+  const { services } = await reviewOf({
     'package.json': '{ "name": "site", "dependencies": { "next": "14.0.0" } }',
     'next.config.js': 'module.exports = {};',
     'pages/index.js': 'export default () => null;',

@@ -9,7 +9,7 @@ function reviewOfServer(dependencies: Readonly<Record<string, string>>, text: st
 }
 
 const route = (body: string): string => `app.post('/orders', async (request, response) => { ${body}; response.end(); });`;
-const rowsOf = ({ serviceDependencies = [] }: Review): string => JSON.stringify(serviceDependencies);
+const rowsOf = ({ serviceDependencies }: Review): string => JSON.stringify(serviceDependencies);
 
 describe('the table of workers', () => {
   it('lists a consumer of rabbitmq-client', async () => {

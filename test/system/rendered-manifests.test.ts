@@ -16,7 +16,7 @@ const COMPOSE = fixture('output/compose.yaml');
 
 describe('review --manifests', () => {
   it('is what the blind spots of Helm and kustomize point to', async () => {
-    const { blindSpots = [] } = await reviewOf(SHOP);
+    const { blindSpots } = await reviewOf(SHOP);
     expect(blindSpots.filter(({ reason }) => reason.includes('--manifests')).map((spot) => spot.path)).toEqual([
       'chart/templates/cart.yaml',
       'k8s/kustomization.yaml',
@@ -68,7 +68,7 @@ describe('review --manifests', () => {
     const stdin = `Pulled: registry.example/shop:1\nDigest: sha256:0\n${HELM}`;
     const argv = ['review', '--format=json', '--manifests', '-', '--manifests=pay.yaml'];
     const { stdout, stderr } = await runCli(argv, { cwd, analyse, stdin });
-    expect((JSON.parse(stdout) as Review).services?.map(({ variant }) => variant?.judged)).toEqual(['(stdin)', undefined, 'pay.yaml']);
+    expect((JSON.parse(stdout) as Review).services.map(({ variant }) => variant?.judged)).toEqual(['(stdin)', undefined, 'pay.yaml']);
     expect(stderr).toContain('No workload in the rendered manifests matches mail.');
   });
 

@@ -5,7 +5,7 @@ import { rules } from '../../rules/registry.ts';
 import { failures, get, itemOf, reviewOf, route, sam, server, service, workload, type Files } from './support.ts';
 
 async function riskOf(files: Files, id: string): Promise<SystemRisk | undefined> {
-  return (await reviewOf(files)).systemRisks?.find((risk) => risk.id === id);
+  return (await reviewOf(files)).systemRisks.find((risk) => risk.id === id);
 }
 
 function routes(total: number, awaited: string): string {
@@ -31,7 +31,7 @@ describe('the ranking of risks', () => {
 
   it.each([1, 12])('with %i routes behind a missing timeout, leads with the lost message', async (total) => {
     const order = `async function order() { ${SAVE} await queue.add('sent', row); }\n${route('/a', 'order()') + route('/b', 'order()')}`;
-    const { systemRisks = [] } = await reviewOf(server('api', STORES + order + RATES + routes(total, 'rates()')));
+    const { systemRisks } = await reviewOf(server('api', STORES + order + RATES + routes(total, 'rates()')));
     expect(systemRisks[0]?.id).toBe('dual-write');
   });
 
@@ -61,7 +61,7 @@ describe('the ranking of risks', () => {
       ...server('stock'),
       ...workload('stock'),
     };
-    const { systemRisks = [] } = await reviewOf(files);
+    const { systemRisks } = await reviewOf(files);
     expect(systemRisks.filter(({ firstPage }) => firstPage).map(({ id }) => id)).toEqual(['no-drain']);
     expect(systemRisks.map(({ id }) => id)).toEqual(expect.arrayContaining(['plaintext', 'no-breaker', 'capacity']));
   });
@@ -84,7 +84,7 @@ describe('the wording of risks', () => {
   ])('asks about repeating redis.%s %i times', async (method, times) => {
     const code = `import { Worker } from 'bullmq'; import Redis from 'ioredis'; const redis = new Redis();
       new Worker('mail', async (job) => { await fetch(job.data.url, job.data.options); await redis.${method}('sent'); });`;
-    const { questions = [] } = await reviewOf(service('mailer', code));
+    const { questions } = await reviewOf(service('mailer', code));
     expect(questions.filter(({ question }) => question.includes('twice'))).toHaveLength(times);
   });
 });
@@ -113,11 +113,7 @@ describe('checks that depend on what a service serves', () => {
   });
 
   it('asks a Worker for no probe, drain or replica', async () => {
-    const {
-      systemRisks = [],
-      questions,
-      serviceDependencies = [],
-    } = await reviewOf({
+    const { systemRisks, questions, serviceDependencies } = await reviewOf({
       'package.json': '{ "name": "edge" }',
       'wrangler.toml': 'name = "edge"\nmain = "src/index.js"\n',
       'src/index.js': 'export default { async fetch(request) { for (const url of await request.json()) await fetch(url); } };',

@@ -34,7 +34,7 @@ describe('entry points of runtimes and frameworks', () => {
     ['scheduled', 'cron', worker(`addEventListener('scheduled', async () => ${BODY});`)],
   ])('lists %s as a %s (%#)', async (name, by, files) => {
     const review = await reviewOf(files);
-    expect(review.services?.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name, by }]);
+    expect(review.services.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name, by }]);
     expect(waitingEntries(review)).toMatchObject([{ name, latency: { ms: 5000 } }]);
   });
 
@@ -53,7 +53,7 @@ describe('entry points of runtimes and frameworks', () => {
   });
 
   it('judges a Deno server beside a front end', async () => {
-    const { findings, services = [] } = await reviewOf({
+    const { findings, services } = await reviewOf({
       'package.json': '{ "dependencies": { "react": "19", "react-dom": "19", "vite": "6" } }',
       'deno.json': '{ "tasks": { "start": "deno serve -A host.ts" } }',
       'src/App.tsx': 'export const App = () => <p />;',
@@ -75,7 +75,7 @@ describe('a loop that start-up enters', () => {
     [`let up = false; while (!up) { ${call} up = true; ${pause} }`, 0],
     [`while (true) { console.log(1); ${pause} }`, 0],
   ])('%s gives %i entry points', async (loop, expected) => {
-    const { services = [] } = await reviewOf(service('tides', `async function watch() { ${loop} }\nwatch();`));
+    const { services } = await reviewOf(service('tides', `async function watch() { ${loop} }\nwatch();`));
     expect(services.flatMap(({ entryPoints }) => entryPoints)).toHaveLength(expected);
   });
 });

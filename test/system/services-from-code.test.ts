@@ -22,7 +22,7 @@ function pkg(directory: string, files: Files, manifest: object = {}): Files {
 /** Name, tracing, number of files and replicas. */
 function listed(review: Review): string[] {
   const tracingOf = (name: string) => modelOf(review).services.find((service) => service.name === name)?.tracing;
-  return (review.services ?? [])
+  return review.services
     .filter(({ analysed, kind }) => analysed && kind !== 'unassigned')
     .map(({ name, files, replicas }) => [name, tracingOf(name), files, replicas].join(' ').trim());
 }

@@ -40,7 +40,7 @@ describe('the store behind a tool', () => {
     ['a limiter on Redis', limiter('RateLimiterRedis', "{ storeClient: new Redis('redis://limits') }"), "limiter.consume('a')", 'Redis'],
     ['a limiter in memory', limiter('RateLimiterMemory', '{}'), "limiter.consume('a')", undefined],
   ])('is on the map for %s', async (_name, setup, call, product) => {
-    const { serviceDependencies = [] } = await reviewOf(app(tool(setup, call), { '@mikro-orm/postgresql': '7.2.16' }));
+    const { serviceDependencies } = await reviewOf(app(tool(setup, call), { '@mikro-orm/postgresql': '7.2.16' }));
     const rows = serviceDependencies.map(({ peerProduct, calls }) => [peerProduct, calls]);
     expect(rows).toEqual(product === undefined ? [] : [[product, 1]]);
   });
@@ -54,12 +54,12 @@ describe('MCP tools', () => {
   ])('are entry points with %s: %s', async (module, registration, name) => {
     const code = `import { McpServer } from '${module}'; import { REFUND } from './names';
       export function register(server: McpServer) { ${registration}; }`;
-    const { services = [] } = await reviewOf(app(code));
+    const { services } = await reviewOf(app(code));
     expect(services.flatMap(({ entryPoints }) => entryPoints)).toMatchObject([{ name, by: 'request' }]);
   });
 
   it('share one entry point on the low-level server', async () => {
-    const { services = [] } = await reviewOf(
+    const { services } = await reviewOf(
       app(`import { Server } from '@modelcontextprotocol/sdk/server/index.js';
         import { CallToolRequestSchema, ListToolsRequestSchema } from '@modelcontextprotocol/sdk/types.js';
         const server = new Server({});

@@ -31,7 +31,7 @@ export function without(files: Files, ...paths: readonly string[]): Files {
 
 /** Items whose verdict the tables of the same report refute. */
 function contradictions(review: Review): readonly string[] {
-  const { serviceDependencies: rows = [], services = [], systemRisks = [] } = review;
+  const { serviceDependencies: rows, services, systemRisks } = review;
   const locks = analysisOf(review).sites.flatMap((file) => file.locks);
   const retries = rows.flatMap((row) => row.retries).filter(({ attempts }) => attempts !== 1);
   const repeated = retries.filter(({ attempts }) => attempts !== 2);
@@ -172,7 +172,7 @@ export function sam(queue: object, timeout = 10): Files {
 }
 
 /** `a -> b` for a request, `a ~> b` for a message, with `?` if it is inferred. */
-export function edges({ serviceDependencies = [] }: Review): readonly string[] {
+export function edges({ serviceDependencies }: Review): readonly string[] {
   return serviceDependencies
     .filter(({ peerKind }) => peerKind === 'service')
     .map((row) => `${row.service} ${row.kind === 'sync' ? '->' : '~>'} ${row.peer}${row.inferred ? '?' : ''}`)

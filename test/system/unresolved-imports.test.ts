@@ -15,7 +15,7 @@ describe('imports that were not found', () => {
   });
 
   it('are listed one by one otherwise', async () => {
-    const { blindSpots = [] } = await importedBy('a', 'b');
+    const { blindSpots } = await importedBy('a', 'b');
     expect(blindSpots.map(({ kind }) => kind)).toEqual(['unresolved import', 'unresolved import']);
   });
 });

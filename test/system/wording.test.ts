@@ -4,7 +4,7 @@ import { cures } from '../../rules/shared/advice/cures.ts';
 import { serviceMap } from '../../src/report/review/service-map.ts';
 import { failures, get, itemOf, reviewOf, route, server, service } from './support.ts';
 
-const riskOf = ({ systemRisks = [] }: Review, id: string): SystemRisk | undefined => systemRisks.find((risk) => risk.id === id);
+const riskOf = ({ systemRisks }: Review, id: string): SystemRisk | undefined => systemRisks.find((risk) => risk.id === id);
 const peersDrawn = (review: Review): readonly string[] =>
   serviceMap(review)
     .nodes.filter(({ kind }) => kind !== 'service')
@@ -40,7 +40,7 @@ describe('the map', () => {
   ])('draws %j', async (labels, cache, sessions, queue) => {
     const review = await reviewOf(server('api', redis(cache, sessions, queue)));
     expect(peersDrawn(review)).toEqual(labels);
-    expect(review.serviceDependencies?.map(({ peer }) => peer)).toContainEqual(expect.stringMatching(/^BullMQ on Redis/));
+    expect(review.serviceDependencies.map(({ peer }) => peer)).toContainEqual(expect.stringMatching(/^BullMQ on Redis/));
   });
 });
 

@@ -9,9 +9,9 @@ export async function ship() { await ${get('https://shipping.acme.dev')}; }`;
 async function listed(code: string, files: Files = {}): Promise<readonly string[]> {
   const main = `import { bill, ship } from './work.js';\nconst Queues = { bills: 'bills' };\n${code}`;
   const review = await reviewOf({ ...service('jobs', main, { agenda: '6' }), 'jobs/work.js': WORK, ...files });
-  expect(review.services?.[0]?.kind).toBe('worker');
+  expect(review.services[0]?.kind).toBe('worker');
   const entries = waitingEntries(review);
-  expect(entries).toHaveLength(review.services?.flatMap(({ entryPoints }) => entryPoints).length);
+  expect(entries).toHaveLength(review.services.flatMap(({ entryPoints }) => entryPoints).length);
   return entries
     .map(({ name, delivery, latency }) => [name, delivery?.sources, delivery?.redelivery, latency.calls.length].join(' | '))
     .sort();

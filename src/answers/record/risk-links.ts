@@ -21,7 +21,7 @@ export function risksById(entries: readonly Entry[]): Risks {
 /** The risk that stays must be another one, and open. */
 export function checkDuplicate(id: string, other: string, risks: Risks, { date, review }: Context): void {
   if (other === id) throw new InputError(`${id} cannot be a duplicate of itself`);
-  const ofAnalysis = risks.has(other) ? undefined : review?.systemRisks?.find((risk) => risk.id === other);
+  const ofAnalysis = risks.has(other) ? undefined : review?.systemRisks.find((risk) => risk.id === other);
   if (ofAnalysis) {
     checkNothingLost(id, risks.get(id)?.values ?? {}, ofAnalysis);
     return;

@@ -2,7 +2,6 @@
 import { factsOf } from '../../link/callgraph/index.ts';
 import { passedValue, sourcesOf } from '../../link/dataflow/index.ts';
 import { MENTIONS_RETRY } from '../../link/heuristics/index.ts';
-import { locate } from '../../link/ir/index.ts';
 import { fieldIn, fieldsOf, type Program, type Ref } from '../../link/values/index.ts';
 import { argumentsAt, functionsEntered, type ReachedEffect } from '../../models/side-effects/index.ts';
 import { jobHandlers } from '../retries/index.ts';
@@ -34,7 +33,6 @@ export function jobRetry(program: Program, { work }: FailureHandler, reached: Re
     work,
     stored: {
       in: 'job',
-      delayAt: delay && locate(ref.unit, ref.call.span),
       neverRuns: jobId && isSameEachAttempt(jobId) ? 'the queue ignores a job that has the jobId of the running one' : undefined,
     },
     limits: limitsInCode(program, functions),

@@ -93,7 +93,7 @@ export function rowPolicy(program: Program, { site, work, poll, writes }: RowRet
   return {
     site,
     work,
-    stored: { in: 'row', table: poll.table, polledAt: placeOf(poll), delayAt: due?.at },
+    stored: { in: 'row', table: poll.table, polledAt: placeOf(poll) },
     limits,
     isComplete: program.files !== undefined && limits.length === 0 && !isLimitedElsewhere(),
     delay: due?.delay ?? (() => otherDelay),

@@ -119,7 +119,7 @@ it('groups the writes that end in one statement, except for money and an unknown
     route('books', create('book') + create('outbox')),
   ];
   const { pageQuestions } = await reviewOf(serviceWith(service(code.join('\n'))));
-  const { places = [], groups = [] } = pageQuestions?.find(({ id }) => id === 'half-done') ?? {};
+  const { places = [], groups = [] } = pageQuestions.find(({ id }) => id === 'half-done') ?? {};
   expect(places).toHaveLength(10);
   expect(groups.map((group) => routesIn(places.flatMap(({ id, text }) => (group.places.includes(id) ? text : []))))).toEqual([tables]);
   expect(groups[0]?.text).toBe('write `outbox` after another write with no common transaction, all through the same call.');

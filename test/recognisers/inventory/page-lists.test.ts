@@ -17,8 +17,8 @@ async function placesIn(root: string, kind: string) {
   const review = JSON.parse((await fallacies(root, 'review', '--format', 'json', '--no-cache')).stdout) as Review;
   expect(violations('review', review)).toEqual([]);
   expect(review.looked.warnings.filter(({ internal }) => internal)).toEqual([]);
-  expect(review.inventory?.map((row) => row.kind)).not.toContain(kind);
-  return (review.pageQuestions ?? []).flatMap(({ places }) => places).filter((place) => place.kind === kind);
+  expect(review.inventory.map((row) => row.kind)).not.toContain(kind);
+  return review.pageQuestions.flatMap(({ places }) => places).filter((place) => place.kind === kind);
 }
 const listed = async (kind: string, source: string) => (await placesIn(service(source), kind)).map(({ text }) => text);
 

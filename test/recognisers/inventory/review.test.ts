@@ -82,7 +82,7 @@ describe('the inventory of a review', () => {
     expect([warm.asked, one.asked]).toEqual([undefined, undefined]);
     expect(cold.review.inventory).toHaveLength(2);
     expect(warm.review.inventory).toEqual(cold.review.inventory);
-    expect(one.review.inventory).toEqual(cold.review.inventory?.slice(1));
+    expect(one.review.inventory).toEqual(cold.review.inventory.slice(1));
   });
 
   it('reports a fault of its own, which changes nothing else and is not cached', async () => {

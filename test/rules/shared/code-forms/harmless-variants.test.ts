@@ -14,7 +14,7 @@ const found = (rule: string, code: string) =>
 const served = (setUp: string, body: string) =>
   `import express from 'express'; ${setUp}\nexpress().post('/a', async (req, res) => { ${body} }).listen(80);`;
 const riskOf = async (id: string, setUp: string, body: string) =>
-  (await reviewOf(server('api', `${setUp}\n${route('/a', `(async () => { ${body} })()`)}`))).systemRisks?.find((risk) => risk.id === id);
+  (await reviewOf(server('api', `${setUp}\n${route('/a', `(async () => { ${body} })()`)}`))).systemRisks.find((risk) => risk.id === id);
 
 const PG = "import { Pool } from 'pg'; const pool = new Pool();";
 const SUPABASE = "import { createClient } from '@supabase/supabase-js'; const store = createClient(process.env.URL, process.env.KEY);";

@@ -11,7 +11,7 @@ const route = (call: string) => `import express from 'express';
   express().get('/items', async (req, res) => res.json(await ${call})).listen(3000);`;
 
 async function callsOnMap(source: string, files: Record<string, string>): Promise<number> {
-  const { serviceDependencies = [] } = await reviewOf({ 'src/index.ts': source, ...files });
+  const { serviceDependencies } = await reviewOf({ 'src/index.ts': source, ...files });
   return serviceDependencies.reduce((sum, { calls }) => sum + calls, 0);
 }
 

@@ -56,7 +56,7 @@ describe('a binding', () => {
 
   it('is one peer on the map', async () => {
     const code = `${route(count('KV'))} export const load = (kv: KVNamespace) => kv.get('a');`;
-    const { serviceDependencies = [] } = await reviewOf({ ...wrangler, 'package.json': '{}', 'main.ts': code });
+    const { serviceDependencies } = await reviewOf({ ...wrangler, 'package.json': '{}', 'main.ts': code });
     expect(serviceDependencies.filter(({ calls }) => calls > 0).map(({ peer }) => peer)).toEqual(['Cloudflare KV (KV)']);
   });
 });
