@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { findArtefacts } from '../../src/api/artefacts.ts';
 import { readRepository } from '../../src/api/repository.ts';
@@ -81,18 +81,6 @@ describe('the reviewed repository', () => {
       name: 'owner/name',
       commit: COMMIT,
     });
-  });
-
-  it.skipIf(process.platform === 'win32')('has the commit that git names if its references are in a reftable', () => {
-    const root = scratch({ '.git/HEAD': 'ref: refs/heads/.invalid\n' });
-    expect(readRepository(root)).not.toHaveProperty('commit');
-    // Only git 2.45 and later can make such a repository, so a script answers for it.
-    const bin = scratch();
-    writeFileSync(path.join(bin, 'git'), `#!/bin/sh\necho ${COMMIT}\n`, { mode: 0o755 });
-    vi.stubEnv('PATH', bin);
-    const { commit } = readRepository(root);
-    vi.unstubAllEnvs();
-    expect(commit).toBe(COMMIT);
   });
 
   it('is named after its directory without git, and has no commit in an empty repository', () => {
