@@ -118,7 +118,7 @@ export interface DecisionTexts {
 /** What decisions and planned actions share. */
 export interface TrackedEntry extends Provenance {
   readonly id: string;
-  /** Its order, and its label: 2 is D2 or A2. */
+  /** Its order, and its label: 2 is D2 or A2. Without one, as in an early stored report, its id is its label. */
   readonly number?: number;
   /** The ids of its open risks in `reviewerRisks` and `systemRisks`, by rank. */
   readonly risks: readonly string[];

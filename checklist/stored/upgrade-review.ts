@@ -13,7 +13,7 @@ export interface StoredReview extends Omit<Review, LaterField>, Partial<Pick<Rev
 }
 
 export function upgradeReview(stored: StoredReview): Review {
-  const { service, recordScope, decisions } = stored;
+  const { service, recordScope } = stored;
   const missing = (Object.keys(EMPTY_PARTS) as LaterField[]).filter((field) => stored[field] === undefined);
   // Before 0.10.0, the report of a service had the ratings and the outcome of its repository.
   const hasRepositoryRecord = service !== undefined && recordScope === undefined;
@@ -21,7 +21,6 @@ export function upgradeReview(stored: StoredReview): Review {
   const review: Review = {
     ...filled,
     ...(missing.includes('systemRisks') && { openWork: firstReleaseWork(stored) }),
-    ...(decisions && { decisions: decisions.map((decision, index) => ({ number: index + 1, ...decision })) }),
     reviewerRisks: storedReviewerRisks(filled),
   };
   return missing.includes('openWork') ? { ...review, openWork: openWorkOf(review) } : review;
