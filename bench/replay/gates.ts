@@ -44,7 +44,8 @@ export function failuresOf(clone: Clone, { commit, parent }: Change, { cli, scra
     return stdout;
   };
   const check = (gate: Gate, ...flags: readonly string[]): readonly Finding[] => {
-    const report = run('check', '--format', 'json', ...flags);
+    // Real history has commits with a syntax error, on which a gate exits with 2. Their other findings still count.
+    const report = run('check', '--format', 'json', '--fail-on', 'never', ...flags);
     writeFileSync(`${reports}.${gate}.json`, report);
     return (JSON.parse(report) as { findings: readonly Finding[] }).findings.filter(isBlocking);
   };

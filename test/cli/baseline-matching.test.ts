@@ -187,6 +187,20 @@ describe('the site of a finding', () => {
     expect(await reported(root, RULE)).toHaveLength(added);
   });
 
+  it('is kept outside any function by its text, if that is reformatted and its constant is edited', async () => {
+    const root = await accepted([block('a')]);
+    write(root, 'a.js', source([block('b', ',')])['a.js']);
+    expect([await reported(root, RULE, '--no-baseline'), await reported(root, RULE)]).toEqual([['a.js:2'], []]);
+  });
+
+  it('follows a call that names no peer into a renamed file, but not into another function there', async () => {
+    const code = 'export const load = async (url) => await fetch(url);';
+    const root = await accepted([code]);
+    rmSync(path.join(root, 'a.js'));
+    write(root, 'b.js', `${code.replace('load', 'send')}\n${code}`);
+    expect(await reported(root, RULE)).toEqual(['b.js:1']);
+  });
+
   it('tells a fixed route from a new one in review --since', async () => {
     const { stdout } = await fallacies(await accepted([route('a')]), 'review', '--format', 'json');
     expect(await since(stdout, source([route('a', 'a', FIX), route('b')]))).toEqual([1, 1]);
