@@ -34,7 +34,8 @@ export function asDeployed(
 /** `"poll": "node src/poll.js"` is no one-off script if that file sets an interval. */
 function isDaemon(place: Place, { tooling, scripts }: Package, signals: TextSignals): boolean {
   const isRun = tooling === ONE_OFF_SCRIPTS && isStarted(place, { ...scripts, services: new Set(scripts.others.keys()) });
-  return isRun && keepsRunning(signals.text, signals) && !needsUser(signals.text);
+  // A backfill clears the timer that prints its progress.
+  return isRun && keepsRunning(signals.text, signals) && !signals.text.includes('clearInterval(') && !needsUser(signals.text);
 }
 
 function isStartedAsService(place: Place, pkg: Package, signals: TextSignals): boolean {

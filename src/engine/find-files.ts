@@ -32,7 +32,8 @@ export function findFiles({ host, settings }: Repository, { paths = [], buffers 
     files: [...files, ...unsaved].sort(compare),
     components,
     skipped,
-    unreadable,
+    // With `data/*` in .gitignore, nothing in that folder would be read anyway.
+    unreadable: unreadable.filter((folder) => !host.isIgnored(`${folder}/index.js`)),
     unreadPackages,
     warnings,
     notes,

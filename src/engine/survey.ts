@@ -50,7 +50,7 @@ export interface Survey {
   readonly components: readonly ScannedText[];
   /** Warnings for files that could not be read or decoded, and for manifests that contexts depend on. */
   readonly warnings: readonly InputWarning[];
-  /** The files that were too large or could not be opened, with the context that their paths and first lines suggest. */
+  /** The files that were too large or could not be opened, with their likely contexts. */
   readonly unread: readonly { readonly path: string; readonly context: FileContext }[];
   readonly project: Project;
   /** The files before reclassification by imports. */
@@ -92,14 +92,15 @@ export function surveyFiles(
   const project = reusable?.project ?? openProject(repository, binder, found);
   const classified = new Map<string, Classified>();
   const warnings: InputWarning[] = [];
-  const unread: Survey['unread'][number][] = [];
+  const unreadPaths = new Set<string>();
   for (const [done, path] of found.files.entries()) {
     onActivity?.({ step: 'classifying files', done, total: found.files.length });
     const answer = host.readSource(path);
-    const { text, warning } = answer;
-    if (warning !== undefined) warnings.push(readWarning(warning));
-    if (answer.text === undefined && answer.isNoCode !== true) unread.push({ path, context: classify(path, answer.start ?? '').context });
-    if (text === undefined) continue;
+    if (answer.warning !== undefined) warnings.push(readWarning(answer.warning));
+    if (answer.text === undefined && answer.isNoCode === true) continue;
+    // A file that cannot be read is classified too, by its path, its start and its importers, to tell whether it should be judged.
+    if (answer.text === undefined) unreadPaths.add(path);
+    const text = answer.text ?? answer.start ?? '';
     const before = previous?.classified.get(path);
     const source = scan(path, text, before?.source, stored);
     classified.set(path, reusable && before?.source === source ? before : classifyText(classify, source, stored));
@@ -113,7 +114,9 @@ export function surveyFiles(
     reusable && allEqual([...reusable.classified.values(), ...reusable.components], [...read, ...components], reclassifiesAlike)
       ? reusable.moves
       : (stored?.moves([...read, ...components.map((source) => ({ source }))], computeMoves) ?? computeMoves());
-  const files = read.map((file) => surveyed(file, moves.get(file.path), wanted));
+  const all = read.map((file) => surveyed(file, moves.get(file.path), wanted));
+  const files = all.filter(({ path }) => !unreadPaths.has(path));
+  const unread = all.filter(({ path }) => unreadPaths.has(path));
   const browserFiles = files.filter(({ context }) => context === 'browser').map(({ path }) => path);
   warnings.push(...serverManifestWarnings(repository, browserFiles));
   return { files, components, warnings, unread, project, classified, moves };

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { TSESTree } from '@typescript-eslint/utils';
 import { isInExampleFolder } from '../base/example-folders.ts';
-import { findRoot } from '../discover/index.ts';
+import { directoriesUpTo, findRoot } from '../discover/index.ts';
 import { languageOf, type Buffer } from '../engine/index.ts';
 import { scriptBlocks } from './script-blocks.ts';
 
@@ -51,8 +51,9 @@ function rootOf(directory: string, cwd: string): string {
 }
 
 /** False for a loose file, whose root may be a home directory or a folder of downloads. */
-export function isInProject({ root }: LintedFile): boolean {
-  return findRoot(root) !== undefined || existsSync(path.join(root, 'package.json'));
+export function isInProject({ root, path: file }: LintedFile): boolean {
+  const hasManifest = (directory: string): boolean => existsSync(path.join(directory, 'package.json'));
+  return findRoot(root) !== undefined || directoriesUpTo(path.join(root, file, '..'), undefined).some(hasManifest);
 }
 
 const prefixes = new Map<string, string>();

@@ -22,13 +22,9 @@ const options: ts.CreateSourceFileOptions = {
 /** Files marked `@flow` are parsed as TSX, because most Flow annotations are valid TypeScript. */
 const FLOW_PRAGMA = /^[^]{0,1000}?(?:\/\/|\*)\s*@flow\b/;
 
-export function isFlow(text: string, language: Language): boolean {
-  return language.startsWith('j') && FLOW_PRAGMA.test(text);
-}
-
 /** The nodes have no `parent` pointer, so visitors must pass context down. `onNode` is called for each new node, and may throw. */
 export function parse(text: string, language: Language, onNode?: () => void): ts.SourceFile {
-  const script = isFlow(text, language) ? ts.ScriptKind.TSX : scriptKinds[language];
+  const script = language.startsWith('j') && FLOW_PRAGMA.test(text) ? ts.ScriptKind.TSX : scriptKinds[language];
   const run = (): ts.SourceFile => ts.createSourceFile(`module.${language}`, text, options, false, script);
   return withNodeBudget(text, onNode === undefined ? run : () => withNodeObserver(onNode, run));
 }

@@ -90,7 +90,7 @@ describe('a part of a repository without server code', () => {
     const root = scratch({ '.git/': '', ...FRONT_END, 'web/fallacies.config.json': ROOT, 'test/a.test.ts': CALL });
     expect(await fallacies(root, 'check', '--all-roots')).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining('Incomplete: no file was judged.') as string,
+      stdout: expect.stringContaining('Incomplete: no file was judged.') as string,
     });
     expect((await fallacies(root, 'check', '--all-roots', '--fail-on', 'never')).code).toBe(0);
     write(root, 'src/a.ts', 'export const one = 1;');

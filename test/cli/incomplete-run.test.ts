@@ -15,6 +15,7 @@ const BOUNDED = "export const load = () => fetch('https://stock.acme.dev', { sig
 const BROKEN = `/* The stock.\n${FAULTY}`;
 const DEEP = `export const deep = ${'(\n'.repeat(20_000)}1${')\n'.repeat(20_000)};\n`;
 const LARGE = `${CLEAN}${' '.repeat(LIMITS.fileSize)}`;
+const SERVICE = JSON.stringify({ scripts: { start: 'node server.js' }, dependencies: { express: '5' } });
 const ROOT = '{ "root": true }';
 const INCOMPLETE = 'Incomplete: 1 file was not checked in full, so findings may be missing.';
 
@@ -142,6 +143,9 @@ it('gives both verdicts, and exit code 2, if findings fail the run too', async (
 describe('a file that TypeScript objects to', () => {
   it.each([
     ['Flow', 'b.js', '// @flow\ntype Row = {| +id: string |};\n'],
+    ['Flow with a late mark', 'b.js', `/* ${'Licence. '.repeat(200)}\n * @noflow */\ntype Row = {| +id: string |};\n`],
+    ['a template of an interface', 'b.ts', 'export interface <%= classify(name) %> {}\n'],
+    ['a placeholder with quotes', 'b.ts', "import a from '<%= path('a') %>';\n"],
     ['an EJS template', 'b.ts', 'export class <%= classify(name) %>Service {}\n'],
     ['a block of EJS', 'b.js', "<% if (auth) {\n%>\nimport auth from 'auth';\n<% } %>\n"],
     ['a Handlebars template', 'b.ts', 'export class {{ pascalCase name }}Service {}\n'],
@@ -160,6 +164,11 @@ describe('a file that TypeScript objects to', () => {
     ['conflict markers', 'b.js', `<<<<<<< HEAD\n${CLEAN}=======\n${FAULTY}>>>>>>> other\n`],
     ['an unclosed template', 'b.js', `export const unit = \`metres;\n${FAULTY}`],
     ['an error beside a template in a string', 'b.ts', `export const greeting = 'Hello {{name}} <%= name %>';\n${BROKEN}`],
+    [
+      'an error after a string of braces',
+      'b.js',
+      `const has = (s) => s.includes('{{');\n<<<<<<< HEAD\nconst wrap = (a) => ({ b: { a }});\n`,
+    ],
     ['an error in a JSX attribute', 'b.tsx', "import 'express';\nexport const page = () => <p style={{ color: }} />;\n"],
     ['an error after an octal number', 'b.js', `const mode = 0755;\n${BROKEN}`],
     ['a Flow mark in TypeScript', 'b.ts', `// @flow\n${BROKEN}`],
@@ -167,6 +176,14 @@ describe('a file that TypeScript objects to', () => {
     const root = repository({ 'a.ts': CLEAN, [name]: text, 'fallacies.config.json': '{ "contexts": { "server": ["*"] } }' });
     expect((await checkJson(root)).summary.incomplete).toEqual({ paths: [name] });
   });
+});
+
+it('takes JavaScript below a .flowconfig for Flow, also after a run from the cache', async () => {
+  const root = repository({ 'a.ts': CLEAN, 'app/src/b.js': 'type Row = {| +id: string |};\n' });
+  const cache = ['--cache-location', scratch({})];
+  expect(await codeOf(root, 'check', ...cache)).toBe(2);
+  write(root, 'app/.flowconfig', '');
+  expect(await codeOf(root, 'check', ...cache)).toBe(0);
 });
 
 describe('a large file', () => {
@@ -191,6 +208,13 @@ describe('a large file', () => {
     expect(await codeOf(root, 'check', '--staged-only')).toBe(2);
   });
 
+  it('is judged by its importers too', async () => {
+    const root = repository({ 'package.json': SERVICE, 'server.js': CLEAN, 'scripts/sync.js': LARGE });
+    expect(await codeOf(root, 'check')).toBe(0);
+    write(root, 'server.js', "import './scripts/sync.js';");
+    expect((await checkJson(root)).summary.incomplete).toEqual({ paths: ['scripts/sync.js'] });
+  });
+
   it('is not taken from the cache once it loses its mark', async () => {
     const root = repository({ 'a.ts': CLEAN, 'schema.ts': HARMLESS['schema.ts'] });
     const cache = ['--cache-location', scratch({})];
@@ -206,7 +230,18 @@ it('does not fail for a file or folder that the run would not judge', async () =
   expect((await fallacies(root, 'check', '.', '!other')).stdout).toMatch(/^Passed: /m);
 });
 
+it('does not fail for an unreadable folder whose contents git ignores', async () => {
+  deny('list', 'pgdata');
+  expect(await codeOf(repository({ 'a.ts': CLEAN, '.gitignore': 'pgdata/*\n', 'pgdata/base': '' }), 'check')).toBe(0);
+});
+
 describe('under --new-since', () => {
+  it('a broken file fails the change that makes it server code', async () => {
+    const root = commitAll(scratch({ 'package.json': SERVICE, 'server.js': CLEAN, 'scripts/sync.js': BROKEN }));
+    write(root, 'server.js', "import './scripts/sync.js';");
+    expect(await codeOf(root, 'check', '--new-since', 'HEAD')).toBe(2);
+  });
+
   it.each([
     ['a syntax error', BROKEN, undefined],
     ['a size', LARGE, undefined],

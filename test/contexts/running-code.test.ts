@@ -19,6 +19,7 @@ it.each([
   ["require(path.join(__dirname, '..', 'scripts', name));", ['scripts/a.js']],
   ["require(path.join(process.cwd(), 'scripts', name));", ['scripts/a.js']],
   ["for (const file of globSync(process.env.SCRIPTS || './scripts/**/*.js')) require(file);", ['scripts/a.js', 'scripts/deep/b.js']],
+  ["import.meta.glob('../scripts/*.js');", ['scripts/a.js']],
   ["copy('./scripts/**/*.js');", []],
   ['await import(`../scripts/${name}.json`);', []],
   ['await import(`../${name}`);', []],
@@ -43,6 +44,7 @@ it('keeps what a loaded handler imports', async () => {
 it.each([
   ['setInterval(load, 60_000);', ['poller/src/rates.js']],
   ['await load();', []],
+  ['const timer = setInterval(report, 1000); await load(); clearInterval(timer);', []],
 ])('a package whose only script does %s has the server code %j', async (code, expected) => {
   const files = {
     'src/server.js': server(''),

@@ -97,7 +97,8 @@ describe('configs.project on saved files', () => {
     };
     const findings = ({ lint }: ReturnType<typeof open>) => [...lint('src/local.ts'), ...lint('src/load.ts')];
     expect(findings(open([recommended, SINGLE_FILES], files))).toHaveLength(2);
-    expect(findings(open([project], files))).toEqual([]);
+    expect(findings(open([plugin.configs.check], files))).toEqual([]);
+    expect(findings(open([recommended], files))).toEqual(['1:7 require-timeout']);
   });
 
   it("takes rule options and settings from ESLint's configuration", () => {
@@ -251,6 +252,8 @@ describe('the default', () => {
     const { root, lint } = open([recommended], { 'package.json': '{}' });
     rmSync(path.join(root, '.git'), { recursive: true, force: true });
     expect(lint()).toEqual([FINDING]);
+    const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, recommended];
+    expect(new Linter({ cwd: path.join(root, 'src') }).verify(CHECKOUT, config, path.join(root, 'src/checkout.ts'))).toHaveLength(1);
   });
 
   it('finds a fault in another file under --cache, which then keeps that result until the file changes', async () => {

@@ -45,7 +45,10 @@ export async function checkAllRoots(given: readonly string[], options: CheckOpti
   }
   const unchecked = outcomes.flatMap(({ incomplete }) => incomplete?.paths ?? []).length;
   if (failed.length === 0 && unchecked === 0 && outcomes.every(({ judgedNothing }) => judgedNothing)) {
-    await warnIfIncomplete({ paths: [] }, io);
+    const isLast = options.format === 'terminal' && !options.quiet;
+    await warnIfIncomplete({ paths: [] }, isLast ? { ...io, stderr: io.stdout } : io);
+    if (options.format === 'github')
+      await io.stdout.write('::error title=fallacies/incomplete::Incomplete: no root had a file to judge.\n');
     return exitCodeOf({ paths: [] }, options.failOn, 0);
   }
   if (options.format === 'terminal' && !options.quiet) await io.stdout.write(`\n${verdictOfAll(failed, prefixes.length, unchecked)}\n`);

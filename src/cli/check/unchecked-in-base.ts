@@ -16,18 +16,14 @@ export async function uncheckedInBase(
   options: RuleSelection & CacheFlags,
   session: Session,
 ): Promise<ReadonlySet<string>> {
-  const { root, fileSystem, config, notCheckedInFull = [], warnings } = current;
+  const { root, fileSystem, config, notCheckedInFull = [] } = current;
   const { examples, hotspots = false } = request;
   const unchecked = new Set(notCheckedInFull);
-  // A size or a syntax error depends on the text alone. An internal fault or an exhausted budget can come from a change elsewhere.
-  const dependsOnOtherFiles = warnings.some(({ internal }) => internal === true);
   const before: string[] = [];
   for (const base of bases) {
     const files = base.files.filter((file) => unchecked.has(file.path) && !isEdited(file, current, request)).map(({ path }) => path);
-    if (files.length === 0 || !dependsOnOtherFiles) {
-      before.push(...files);
-      continue;
-    }
+    if (files.length === 0) continue;
+    // A change elsewhere can make a file server code, or cause an internal fault in it.
     const settings = settingsForBase(createFileHost(root, { fileSystem: base }), createFileHost(root, { fileSystem }), config);
     const earlier = await analyseSelection(
       { root, paths: [], ...(examples && { examples }), hotspots, subset: { files, hotspotsAnsweredBy: 'these-files' } },

@@ -8,7 +8,7 @@ const DATA_EXTENSION = /\.(?![cm]?[jt]sx?$)\w+$/;
 
 /** A glob counts only in a file with a computed import, since it may otherwise list files to copy or to document. */
 export function loadPatternsOf(computedSpecifiers: readonly string[], text: string): readonly string[] {
-  if (computedSpecifiers.length === 0) return [];
+  if (computedSpecifiers.length === 0 && !text.includes('import.meta.glob')) return [];
   const globs = [...text.matchAll(SOURCE_GLOB)].map(([, glob = '']) => glob);
   return [...computedSpecifiers, ...globs].filter((pattern) => !DATA_EXTENSION.test(pattern));
 }

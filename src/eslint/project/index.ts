@@ -21,7 +21,8 @@ export function shownInProject(question: Question, local: LocalAnalysis): readon
   const workspace = workspaceFor(question);
   const { host } = workspace.local.repository;
   const { text } = host.readSource(path);
-  if (text === undefined && host.isIgnored(path)) return [];
+  // Under `configs.check`, a file that git ignores is skipped as on the command line.
+  if (text === undefined && setup.failOn !== undefined && host.isIgnored(path)) return [];
   const isLink = host.realPath(path) !== path;
   if (text === undefined || isLink) {
     if (!host.isFile(path)) return local.isServerCode() ? local.shown() : [];
