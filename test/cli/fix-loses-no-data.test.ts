@@ -79,6 +79,24 @@ describe('a timeout is a plain edit only if no handler can hide it', () => {
     expect(await editFor(`${APP}${HELPERS}\napp.get('/', async (req, res, next) => { ${body} });`)).toContain(expected);
   });
 
+  it.each([
+    [PLAIN, 'return { statusCode: 502 };'],
+    [HIDES, "return { statusCode: 200, body: '[]' };"],
+  ])('%s in a Lambda function: catch { %s }', async (expected, onError) => {
+    const handler = `export async function handler() { try { return { body: JSON.stringify(await load()) }; } catch { ${onError} } }`;
+    expect(await editFor(handler)).toContain(expected);
+  });
+
+  it.each([
+    [PLAIN, '(error) => throwError(() => error)'],
+    [HIDES, '() => of([])'],
+  ])('%s: catchError(%s)', async (expected, handler) => {
+    const rxjs = "import { catchError, firstValueFrom, from, of, throwError } from 'rxjs';";
+    expect(await editFor(`${rxjs}\nexport const rows = () => firstValueFrom(from(load()).pipe(catchError(${handler})));`)).toContain(
+      expected,
+    );
+  });
+
   it('names the handler, also behind a call that only has the name of the method', async () => {
     const reason = await editFor(`export class Rows { read() { return load(); } }
       export const direct = () => new Rows().read();
