@@ -1,6 +1,6 @@
 /** Tells a broken file from a sound one that TypeScript's parser merely objects to. */
-import { compileFunction } from 'node:vm';
 import jsTokens from 'js-tokens';
+import { nodeAccepts } from '../discover/index.ts';
 import { TOO_DEEP, type FileFacts } from '../extract/index.ts';
 import type { SourceFile } from './facts-cache.ts';
 
@@ -19,16 +19,6 @@ export function isUnparsed({ text, facts: { syntaxErrors, language } }: SourceFi
   if (first.message === TOO_DEEP) return true;
   const isSoundJavaScript = language.startsWith('j') && (FLOW_MARK.test(text) || isInFlowProject() || nodeAccepts(text));
   return !isSoundJavaScript && !isTemplate(text, first.span[0]);
-}
-
-/** A script may use `await` as a name, for example. The text is compiled, and never run. */
-function nodeAccepts(text: string): boolean {
-  try {
-    compileFunction(text);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** Whether the code, and not just a string or a comment, has a placeholder: `class {{name}}Service`, but not JSX's `style={{ … }}`. */
