@@ -11,7 +11,7 @@ const good = { '.git/': '', 'src/good.ts': "export const load = () => fetch('htt
 async function warningsOf(cwd: string): Promise<string> {
   const { code, stdout, stderr } = await fallacies(cwd, 'check');
   expect(stdout).toMatch(/src\/good\.ts[^]*require-timeout/);
-  expect(code).toBe(1);
+  expect(code).toBe(/\.ts:\d+:\d+: syntax error/.test(stderr) ? 2 : 1);
   return stderr;
 }
 
@@ -44,7 +44,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
       'src/deep.ts': `export const x = ${'['.repeat(20_000)}${']'.repeat(20_000)};`,
     });
     const { code, stdout, stderr } = runDist(['check'], { cwd: root });
-    expect([code, stdout]).toEqual([1, expect.stringMatching(/src\/good\.ts[^]*require-timeout/)]);
+    expect([code, stdout]).toEqual([2, expect.stringMatching(/src\/good\.ts[^]*require-timeout/)]);
     expect(stderr).not.toContain('internal error');
   });
 

@@ -192,7 +192,8 @@ async function runBatches(recorder: Recorder, batches: readonly Batch[], options
       await io.stderr.write(`Not recorded: ${batch.name}: ${error.message.split('\n').map(visible).join('\n')}\n`);
       return undefined;
     });
-    if (result === undefined || result.plan?.conflicts.length) session.exitCode = 1;
+    const hasConflicts = (result?.plan?.conflicts.length ?? 0) > 0;
+    if (result === undefined || hasConflicts) session.exitCode = 1;
     if (result === undefined) continue;
     recorded.push(result);
     if (format === 'json') continue;
