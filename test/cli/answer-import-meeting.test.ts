@@ -37,7 +37,7 @@ function savedFrom(review: Review, root: string, answers: Record<string, object>
 /** Also checks that a second import changes nothing, and has the same conflicts. */
 async function imported(root: string, file: object, conflicts = 0) {
   const first = await answerBatch(root, file);
-  expect(first.code, first.stderr).toBe(0);
+  expect(first.code, first.stderr).toBe(conflicts > 0 ? 1 : 0);
   const once = answersText(root);
   for (const { stdout } of [first, await answerBatch(root, file)])
     expect(stdout.match(/Not recorded/g) ?? [], stdout).toHaveLength(conflicts);
@@ -181,6 +181,16 @@ it('assigns a problem beside the dismissal of one place, but not of the last one
   expect(await imported(root, prices, 1)).toMatch(/kept: +owner "ops", by .*\n.*\n.*assigned after the page was made/);
   await answerBatch(root, prices, '--overwrite', PRICES);
   expect(await openLines(root)).toEqual([]);
+});
+
+it('names an owner whose problem ends between two people who each dismiss a part', async () => {
+  const root = project();
+  const [stock, both] = [
+    await saved(root, { [STOCK]: { dismissed: 'Public' } }),
+    await saved(root, { plaintext: { owner: 'ops' }, [PRICES]: { dismissed: 'A tunnel' } }, 'Bo'),
+  ];
+  await imported(root, stock);
+  expect(await imported(root, both, 1)).toMatch(/"Public"[^]+owner "ops"[^]+Every place of the problem is dismissed/);
 });
 
 it('signs and orders files without a name, or asks for one', async () => {

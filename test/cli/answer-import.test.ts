@@ -89,7 +89,7 @@ it.each(Object.keys(EDITS))('says which answers are contested, kept or already r
   await fallacies(root, 'answer', file.entries[1].id, '--dismiss', 'Theirs', '--by', 'Bo');
   EDITS[edit](root);
   const { code, stdout, stderr } = await answerBatch(root, file);
-  expect(code, stderr).toBe(0);
+  expect(code, stderr).toBe(1);
   expect(stdout).toContain('fine "Theirs", by Bo');
   expect(stdout.includes('answer is kept')).toBe(edit === 'changed' || edit === 'gone');
   expect((await answerBatch(root, file)).stdout).toContain('2 answers were already recorded');

@@ -29,20 +29,20 @@ interface Contest {
 export function contestOf(answer: SavedAnswer, file: readonly Standing[], today: Today, force: string): Contest | undefined {
   const dismissal = dismissalAgainst(answer, file, today);
   if (dismissal !== undefined) {
-    const advice = 'The problem was dismissed after the page was made. To assign it, reopen it on a new page, then import again.';
+    const advice = 'Every place of the problem is dismissed. To assign it, reopen it on a new page, then import again.';
     return { kept: dismissal, advice };
   }
   const kept = assignmentAgainst(answer, file, today);
   return kept && { kept, advice: `The problem was assigned after the page was made. To dismiss it anyway, ${force}` };
 }
 
-/** The dismissal that has closed the problem which the answer assigns, unless the file itself gives or takes back that dismissal. */
+/** A recorded dismissal that closes the assigned problem, alone or with the file's, unless the file itself gives or takes it back. */
 function dismissalAgainst({ seen, owner, due }: SavedAnswer, file: readonly Standing[], today: Today): Entry | undefined {
   if (seen.part !== 'assignment' || !(owner || due)) return undefined;
   const sites = sitesOf(seen.ids[0], file, today);
   const isReopened = (id: string | undefined): boolean =>
     file.some(({ answer, entry }) => answer.seen.sites && takesBack(answer) && entry !== undefined && entry.id === id);
-  if (sites.some(({ dismissedBy }) => dismissedBy === undefined || isReopened(dismissedBy))) return undefined;
+  if (sites.some(({ dismissedBy, isInFile }) => (dismissedBy === undefined ? !isInFile : isReopened(dismissedBy)))) return undefined;
   const theirs = sites.find(({ isInFile }) => !isInFile)?.dismissedBy;
   return theirs === undefined ? undefined : storedAnswer('triage', theirs, today.entries, today.review);
 }
