@@ -5,7 +5,7 @@ import { scratch } from '../support/scratch.ts';
 const PLAIN = 'plain';
 const HIDES = 'may hide a timeout';
 const REPEATS = 'is safe to repeat';
-const dependencies = { express: '5.1.0', bullmq: '5.12.0', 'p-retry': '6.2.0', pg: '8.13.0', got: '14.4.0', rxjs: '7.8.0' };
+const dependencies = { express: '5.1.0', bullmq: '5.12.0', 'p-retry': '6.2.0', pg: '8.13.0', got: '14.4.0', rxjs: '7.8.0', axios: '1.7.0' };
 
 const LOAD = 'export async function load() { return (await fetch(process.env.UP)).json(); }\n';
 const APP = "import express from 'express';\nconst app = express();\n";
@@ -25,6 +25,7 @@ async function editFor(caller: string) {
 
 describe('a timeout is a plain edit only if no handler can hide it', () => {
   const HELPERS = `
+    import to from 'await-to-js';
     const send = (res, status, body) => res.status(status).json(body);
     function fail(error) { throw new Error('no rows', { cause: error }); }
     async function failLater(error) { throw error; }
@@ -42,7 +43,9 @@ describe('a timeout is a plain edit only if no handler can hide it', () => {
     [PLAIN, 'send(res, 502, []);'],
     [PLAIN, 'fail(error);'],
     [PLAIN, 'await failLater(error);'],
+    [PLAIN, 'res.statusCode = error.status ?? 502; res.end();'],
     [HIDES, ''],
+    [HIDES, 'req.status = OrderStatus.Failed;'],
     [HIDES, 'console.error(error);'],
     [HIDES, 'res.json([]);'],
     [HIDES, 'res.status(200).json([]);'],
@@ -72,6 +75,10 @@ describe('a timeout is a plain edit only if no handler can hide it', () => {
     [HIDES, 'await save(await load().catch(() => []));'],
     [HIDES, 'await save(await load().catch(console.warn));'],
     [HIDES, 'await save(await Promise.allSettled([load()]));'],
+    [HIDES, 'const [, rows = []] = await to(load()); await save(rows);'],
+    [HIDES, 'const read = async (callback) => { try { callback(await load()); } catch { callback([]); } }; await read(save);'],
+    [PLAIN, "try { res.json(await load()); } catch { next(new Error('no rows')); }"],
+    [HIDES, "try { res.json(await load()); } catch { next('route'); }"],
     [PLAIN, 'await save(await new Promise((resolve, reject) => { load().then(resolve, reject); }));'],
     [HIDES, 'await save(await new Promise((resolve) => { load().then(resolve, resolve); }));'],
     [HIDES, 'const read = async () => { let rows = []; try { rows = await load(); } finally { return rows; } }; await save(await read());'],
@@ -95,6 +102,22 @@ describe('a timeout is a plain edit only if no handler can hide it', () => {
     expect(await editFor(`${rxjs}\nexport const rows = () => firstValueFrom(from(load()).pipe(catchError(${handler})));`)).toContain(
       expected,
     );
+  });
+
+  it.each([
+    [HIDES, 'api', 'api.interceptors.response.use(pass, () => ({ data: [] }));'],
+    [HIDES, 'axios', 'axios.interceptors.response.use(pass, (error) => { console.error(error); });'],
+    [HIDES, 'api', 'const quiet = (client) => client.interceptors.response.use(pass, () => ({})); [api].forEach(quiet);'],
+    [PLAIN, 'api', 'api.interceptors.response.use(pass, (error) => Promise.reject(error));'],
+    [PLAIN, 'api', 'api.interceptors.response.use(pass);'],
+    [PLAIN, 'api', 'axios.interceptors.response.use(pass, () => ({ data: [] }));'],
+  ])('%s: %s.get() with %s', async (expected, client, setUp) => {
+    const finding = await findingOf(
+      `import axios from 'axios';\n${APP}export const api = ${client === 'api' ? 'axios.create()' : 'axios'};
+      app.get('/', async (req, res) => { res.json((await ${client}.get(process.env.UP)).data); });`,
+      `import axios from 'axios';\nimport { api } from './a.js';\nconst pass = (reply) => reply;\n${setUp}`,
+    );
+    expect(finding?.suggestion ? PLAIN : finding?.unsafeSuggestion?.reason).toContain(expected);
   });
 
   it('names the handler, also behind a call that only has the name of the method', async () => {

@@ -1,13 +1,7 @@
 /** Whether a handler passes a failure on, or lets the code go on with a value that no server sent. */
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { forwardSlice, search } from '../../../link/dataflow/index.ts';
-import {
-  CALLBACK_PARAMETER,
-  STATUS_PROPERTY,
-  SUCCESS_STATUS,
-  TAKES_STATUS_FIRST,
-  TAKES_STATUS_SECOND,
-} from '../../../link/heuristics/index.ts';
+import { STATUS_PROPERTY, SUCCESS_STATUS, TAKES_STATUS_FIRST, TAKES_STATUS_SECOND } from '../../../link/heuristics/index.ts';
 import {
   argumentId,
   enclosuresOf,
@@ -24,6 +18,7 @@ import {
   calleeText,
   possibleValuesOf,
   projectCallees,
+  type Abstract,
   type CallRef,
   type FunctionValue,
   type Program,
@@ -32,7 +27,7 @@ import { isLog, isRxjsImport } from '../../errors/index.ts';
 import { usesOfFunction } from './function-uses.ts';
 import { settlerOf } from './model.ts';
 
-/** What one path through a handler has done with the failure. It is `passed` to a callback or promise, and `answered` with an error status. */
+/** What one path through a handler has done with the failure. It is `passed` to `next` or a promise, and `answered` with an error status. */
 type Outcome = 'thrown' | 'passed' | 'answered' | 'hidden';
 type Scope = Pick<CallRef, 'unit' | 'frame'>;
 
@@ -53,6 +48,12 @@ export function mayFallBack(program: Program, unit: FileUnit, fn: FunctionFacts,
   // `catch { res.sendStatus(502); } await save(rows);` answers, and still stores what it has not read.
   if (reached.length > 0 && statement !== undefined && goesOnAfter(program, unit, fn, statement)) return true;
   return outcomes.includes('answered') && someCallerGoesOn(program, unit, fn);
+}
+
+/** The same for a function that is given the error, as by RxJS's `catchError`. One that is not resolved may do anything. */
+export function handlerMayFallBack(program: Program, handler: Abstract | undefined): boolean {
+  const fn = handler?.is === 'function' ? factsOf(handler) : undefined;
+  return handler?.is !== 'function' || fn === undefined || mayFallBack(program, handler.unit, fn);
 }
 
 /** `catch (error) { fail(error); }`, where no path through the project's `fail` hides the failure, and one throws. */
@@ -94,11 +95,10 @@ function passesErrorOn(unit: FileUnit, call: CallEvent): boolean {
   const settler = settlerOf(unit, call.callee);
   if (settler !== undefined) return settler.rejects;
   const name = calleeText(unit, call);
-  return (
-    name === 'Promise.reject' ||
-    isRxjsImport(unit, call.callee, 'failing') ||
-    (CALLBACK_PARAMETER.test(name) && call.arguments.length === 1)
-  );
+  // `next()` and `next('route')` go on to another handler.
+  const [error] = call.arguments;
+  if (name === 'next') return error !== undefined && literalAt(unit, error.value) === undefined;
+  return name === 'Promise.reject' || isRxjsImport(unit, call.callee, 'failing');
 }
 
 /** A helper counts only if each of its paths throws or answers, and the handler waits for it. */
@@ -131,7 +131,9 @@ function setsErrorStatus(program: Program, scope: Scope, node: Node): boolean {
   if (node.kind === 'write') {
     const { target, value } = node;
     const isOnParameter = target.kind === 'member' && unit.value(target.object)?.kind === 'parameter';
-    return isOnParameter && STATUS_PROPERTY.test(String(target.property)) && isError(value);
+    if (!isOnParameter || !STATUS_PROPERTY.test(String(target.property)) || value === undefined) return false;
+    // Records have a status too, so only a number shows a response: `order.status = OrderStatus.Failed` is a fallback.
+    return isError(value) && possibleValuesOf(program.evaluate({ ...scope, id: value })).some((status) => status.is === 'constant');
   }
   if (node.kind !== 'call') return false;
   if (TAKES_STATUS_FIRST.test(unit.methodName(node))) return isError(argumentId(node, 0));

@@ -6,6 +6,7 @@ import type { Block, CallEvent, FileUnit, Node, Value, ValueId } from '../../../
 import { argument, calleeText, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { Handler } from '../handler.ts';
+import { responseInterceptorsIn } from '../interceptors.ts';
 import { responseStatus } from '../outcome/classify.ts';
 import { isNamedAsLookup } from '../outcome/lookups.ts';
 import { isNullishText } from '../outcome/plain-values.ts';
@@ -37,11 +38,9 @@ export function followsLoggedAttempt(program: Program, { unit, fn: { body }, suc
 export function isLoggedByInterceptor(program: Program, { callee }: ReachedCall): boolean {
   if (callee.on?.creation === undefined) return false;
   const { unit, call: creation } = callee.on.creation;
-  return methodCalls(unit, 'use').some(({ call, object }) => {
-    const hooks = unit.value(object);
-    const interceptors = hooks?.kind === 'member' && hooks.property === 'response' ? unit.value(hooks.object) : undefined;
-    const client = interceptors?.kind === 'member' ? program.evaluate({ unit, id: interceptors.object }) : undefined;
-    const onError = client?.is === 'library' && client.creation?.call === creation ? argument(program, { unit, call }, 1) : undefined;
+  return responseInterceptorsIn(unit).some(({ call, client: id }) => {
+    const client = program.evaluate({ unit, id });
+    const onError = client.is === 'library' && client.creation?.call === creation ? argument(program, { unit, call }, 1) : undefined;
     return (
       onError?.is === 'function' &&
       functionBody(onError.unit, onError.function).some((node) => node.kind === 'call' && isLog(program, onError.unit, node))

@@ -3,34 +3,22 @@
  * `client.interceptors.response.use(undefined, (error) => client(error.config))`.
  */
 import { flowsFrom } from '../../../link/dataflow/index.ts';
-import { argumentId, argumentIds, callsNamed, callsWithin, isReturned, sameValue } from '../../../link/ir/index.ts';
+import { argumentId, argumentIds, callsWithin, isReturned, sameValue } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { returnsOf, type Program } from '../../../link/values/index.ts';
+import { responseInterceptorsIn } from '../../errors/index.ts';
 import type { Invocation } from './invocations.ts';
 import { localFunctionsAt } from './local-functions.ts';
 
 /** An edge from each resending call back to its error handler. */
 export function interceptorEdges(program: Program, unit: FileUnit): readonly Invocation[] {
-  return callsNamed(unit, ['use']).flatMap((registration) => {
-    const client = interceptedClient(unit, registration);
-    if (client === undefined) return [];
-    return localFunctionsAt(program, unit, argumentId(registration, 1)).flatMap((handler) =>
+  return responseInterceptorsIn(unit).flatMap(({ call: registration, client }) =>
+    localFunctionsAt(program, unit, argumentId(registration, 1)).flatMap((handler) =>
       callsWithin(unit, handler)
         .filter((call) => passesFailedRequest(unit, call) && isSentByClient(unit, call, client) && replacesResponse(program, unit, call))
         .map((call): Invocation => ({ from: call.function, to: handler, call, trigger: 'rejected', resends: true })),
-    );
-  });
-}
-
-/** Finds `client` in `client.interceptors.response.use(…)`. */
-function interceptedClient(unit: FileUnit, call: CallEvent): ValueId | undefined {
-  let current = call.callee;
-  for (const property of ['use', 'response', 'interceptors']) {
-    const access = unit.value(current);
-    if (access?.kind !== 'member' || access.property !== property) return undefined;
-    current = access.object;
-  }
-  return current;
+    ),
+  );
 }
 
 /** An argument is `error.config`, or a copy of it that keeps the URL. */
