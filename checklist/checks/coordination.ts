@@ -59,10 +59,11 @@ export function provenCoordination(reviewed: Reviewed): readonly Evidence[] {
 /** Quorums are odd and at least three, and no single Redis guards a write. */
 export function quorums(reviewed: Reviewed): readonly Evidence[] {
   const { stores, dependencies } = reviewed.system;
-  const clusters = stores.flatMap(({ name, quorum }) => {
+  const clusters = stores.flatMap(({ name, quorum, workload }) => {
     if (quorum === undefined) return [];
     if (quorum.value === undefined) return [unknown(quorum.at, `The size of ${name} could not be resolved.`)];
     const note = `${name} has ${count(quorum.value, 'voting member')}.`;
+    if (workload.format === 'compose') return [unknown(quorum.at, `${note} A compose file runs them on one machine.`)];
     return [quorum.value >= 3 && quorum.value % 2 === 1 ? holds(quorum.at, note) : breaks('weak-quorum', quorum.at, note)];
   });
   const elsewhere = dependencies

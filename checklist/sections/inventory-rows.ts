@@ -29,6 +29,10 @@ function isRepeat({ kind, location, also }: ListedPlace, rows: readonly ListedPl
     const cited = findings.filter(({ messageId }) => messageId === 'refunded').flatMap((finding) => [finding, ...finding.related]);
     return cited.some((one) => [location, ...also].some((own) => overlaps(own, one.location)));
   }
+  if (kind === 'separate-writes') {
+    const inTransaction = findings.filter(({ rule }) => rule === 'no-remote-call-in-transaction');
+    return inTransaction.some((finding) => [location, ...also.slice(0, 1)].some((write) => overlaps(write, finding.location)));
+  }
   if (isInventoryKind(kind)) return false;
   const stated = [
     ...findings.filter(({ rule }) => STATED_BY[kind].includes(rule)).map((finding) => finding.location),

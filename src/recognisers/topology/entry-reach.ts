@@ -129,7 +129,7 @@ function onlyWrites(routeNames: readonly string[]): boolean {
 function isHealthRoute(unit: FileUnit, entry: Entry, served: readonly string[]): boolean {
   if (served.length > 0 && served.every((path) => /[:{[]/.test(path))) return false;
   const { paths, call } = entry;
-  return [...paths, ...served].some(isHealthPath) || isHealthHandler(entry) || (call !== undefined && addsHealthService(unit, call));
+  return [...paths, ...served].some(isHealthPath) || isHealthHandler(unit, entry) || (call !== undefined && addsHealthService(unit, call));
 }
 
 /** `/status` is one, and `/orders/:id/status` is not. */
@@ -140,8 +140,9 @@ function isHealthPath(path: string): boolean {
   return own.lastIndexOf('/') === 0 && (own === '/ready' || classifyHealthPath(own) !== 'nothing');
 }
 
-/** `@Get() health() { … }`, `app.get('/', healthCheck)`. */
-function isHealthHandler({ paths, handlers }: Entry): boolean {
+/** `@Get() health() { … }`, `app.get('/', healthCheck)`, or the route `/` of a plugin named `healthcheck`. */
+function isHealthHandler(unit: FileUnit, { paths, handlers, call }: Entry): boolean {
+  if (paths.includes('/') && HEALTH_HANDLER.test(unit.function(call?.function)?.name ?? '')) return true;
   const handler = handlers.at(-1);
   return paths.some((path) => !/[:{[]/.test(path)) && HEALTH_HANDLER.test(handler?.unit.function(handler.function)?.name ?? '');
 }

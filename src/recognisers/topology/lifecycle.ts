@@ -34,11 +34,19 @@ export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
     shutdowns: [
       ...callsNamed(unit, ['on', 'once', 'addListener']).flatMap((call) => signalHandler(program, { unit, call }) ?? []),
       ...libraryShutdowns(program, unit),
-      ...unit.facts.imports
-        .filter(({ specifier }) => SHUTDOWN_PACKAGE.test(specifier))
-        .map(({ span }) => ({ ...OPAQUE, location: locate(unit, span) })),
+      ...[
+        ...unit.facts.imports.filter(({ specifier }) => SHUTDOWN_PACKAGE.test(specifier)),
+        ...unit.facts.calls.filter((call) => handsOverMain(program, { unit, call })),
+      ].map(({ span }) => ({ ...OPAQUE, location: locate(unit, span) })),
     ],
   };
+}
+
+/** `Lifecycle.run({ main })`: an unknown package that runs the program may also stop it. */
+function handsOverMain(program: Program, ref: CallRef): boolean {
+  if (ref.call.function !== 0 || !callees(program, ref).some(({ is }) => is === 'external')) return false;
+  const given = argumentsFrom(program, ref, 0).map((value) => (value.is === 'object' ? program.property(value, 'main') : value));
+  return functionsAmong(given).some((fn) => fn.unit.function(fn.function)?.name === 'main');
 }
 
 function opensPort(program: Program, ref: CallRef): boolean {

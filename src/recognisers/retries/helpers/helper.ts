@@ -3,7 +3,7 @@
  * A helper has a loop or recursion of its own, or passes the callback to a retry library or to another helper.
  */
 import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
-import { callsWithin, PRIMITIVE_KINDS } from '../../../link/ir/index.ts';
+import { callsWithin, functionAndParents, PRIMITIVE_KINDS } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
 import { argument, possibleValuesOf, projectCallees } from '../../../link/values/index.ts';
@@ -110,7 +110,7 @@ function calledParameters(program: Program, unit: FileUnit, calls: readonly Call
 function parametersPassedToLibrary(program: Program, ref: CallRef): readonly ParameterValue[] {
   return operationsOf(program, ref).flatMap((operation) => {
     if (operation.is !== 'retry' || typeof operation.runs !== 'number') return [];
-    return forwardedParameters(program, ref.unit, callbacksPassedToHelper(program, ref, { index: operation.runs, path: [] }));
+    return forwardedParameters(program, ref, callbacksPassedToHelper(program, ref, { index: operation.runs, path: [] }));
   });
 }
 
@@ -125,7 +125,7 @@ function delegationsAt(program: Program, ref: CallRef, knownHelpers: (fn: Functi
   return projectCallees(program, ref).flatMap((callee) =>
     knownHelpers(callee).flatMap((helper) => {
       const policy = delegatedPolicy(program, ref, callee, helper);
-      return forwardedParameters(program, ref.unit, callbacksPassedToHelper(program, ref, helper)).map((parameter) => ({
+      return forwardedParameters(program, ref, callbacksPassedToHelper(program, ref, helper)).map((parameter) => ({
         parameter,
         policy,
       }));
@@ -133,13 +133,14 @@ function delegationsAt(program: Program, ref: CallRef, knownHelpers: (fn: Functi
   );
 }
 
-/** Both `task` and `() => task()` forward the parameter `task`. */
-function forwardedParameters(program: Program, unit: FileUnit, callbacks: readonly Abstract[]): readonly ParameterValue[] {
+/** Both `task` and `() => task()` forward the parameter `task`. A function that only builds the callback retries nothing. */
+function forwardedParameters(program: Program, { unit, call }: CallRef, callbacks: readonly Abstract[]): readonly ParameterValue[] {
   return callbacks.flatMap((callback) => {
     if (callback.is === 'parameter' && callback.unit === unit) return [callback];
     if (callback.is !== 'function' || callback.unit !== unit) return [];
+    const around = functionAndParents(unit, call.function).map(({ id }) => id);
     return calledParameters(program, unit, callsWithin(unit, callback.function)).filter(
-      (parameter) => parameter.function !== callback.function,
+      (parameter) => parameter.function !== callback.function && around.includes(parameter.function),
     );
   });
 }

@@ -1,6 +1,7 @@
 /** Which delay do the options of a library set? They can name a strategy, or give a function, a number or a growth factor. */
 import { madeOf } from '../../../link/dataflow/index.ts';
 import { LINEAR_STRATEGY } from '../../../link/heuristics/index.ts';
+import { isSameSyntax } from '../../../link/ir/index.ts';
 import type { Delay } from '../../../link/program-facts.ts';
 import type { Ref } from '../../../link/values/index.ts';
 import { isUnresolvedValue, lookUpOption, mayComeFromEnvironment } from '../../../models/settings/index.ts';
@@ -132,11 +133,19 @@ function delayFromFactorOrCap(config: RetryConfig): OptionDelay | undefined {
 function growingUnlessFlat(config: RetryConfig, shape: 'linear' | 'exponential'): OptionDelay {
   const { cap, factor } = config.facts.delay;
   const base = baseDelay(config);
-  if (numericOption(config, factor?.path) === 1) return { delay: base };
+  if (numericOption(config, factor?.path) === 1 || (base.ms === undefined && hasEqualBounds(config))) return { delay: base };
   const capMs = (numericOption(config, cap) ?? Infinity) * msPerUnit(config);
   // Some libraries multiply the zero, and others replace it with a minimum.
   if (base.ms === 0 && capMs > 0) return { delay: { kind: 'unknown', reason: 'a delay that starts at zero may never grow' } };
   return { delay: base.ms !== undefined && capMs <= base.ms ? { kind: 'constant', ms: capMs } : { kind: 'growing', shape } };
+}
+
+/** `{ minTimeout: settings.pause, maxTimeout: settings.pause }`, whatever that value is. */
+export function hasEqualBounds(config: RetryConfig): boolean {
+  const [bases, caps] = [readOption(config, config.facts.delay.base).written, readOption(config, config.facts.delay.cap).written];
+  const [first, ...others] = [...bases, ...caps].map(({ ref }) => ref);
+  if (first === undefined || bases.length === 0 || caps.length === 0) return false;
+  return others.every((ref) => ref?.unit === first.unit && isSameSyntax(first.unit, first.id, ref.id));
 }
 
 /** The cap in milliseconds, if the first delay already reaches it. */

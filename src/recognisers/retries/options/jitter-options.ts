@@ -5,7 +5,9 @@ import type { Abstract } from '../../../link/values/index.ts';
 import { isUnresolvedValue } from '../../../models/settings/index.ts';
 import { hasRandomBaseDelay } from './base-delay-source.ts';
 import { hasOption, optionValues, readOption, strategyName, UNRESOLVED_OPTIONS, type RetryConfig } from './config.ts';
-import { capAtBaseDelay } from './delay-options.ts';
+import { capAtBaseDelay, hasEqualBounds } from './delay-options.ts';
+
+const CAPPED: RetryConstruct['jitter'] = { kind: 'unknown', reason: 'the cap on the delay leaves no room for jitter' };
 
 export function configuredJitter(config: RetryConfig): RetryConstruct['jitter'] {
   const { path, off, alone: repeatPath } = config.facts.jitter;
@@ -17,13 +19,13 @@ export function configuredJitter(config: RetryConfig): RetryConstruct['jitter'] 
   if (written.length === 0) return mayBeSetElsewhere ? UNRESOLVED_OPTIONS : defaultJitter(config);
   const enabled = written.map(({ value }) => enablesJitter(config.facts, value));
   if (enabled.includes(false)) return { kind: 'no' };
-  if (capRemovesJitter(config)) return { kind: 'unknown', reason: 'the cap on the delay leaves no room for jitter' };
+  if (capRemovesJitter(config)) return CAPPED;
   return enabled.includes('unknown') ? { kind: 'unknown', reason: 'the jitter is set elsewhere' } : { kind: 'yes' };
 }
 
 /** `{ minTimeout: 1000, maxTimeout: 1000, randomize: true }` always waits a second. */
 export function capRemovesJitter(config: RetryConfig): boolean {
-  return config.facts.capsJitter === true && capAtBaseDelay(config) !== undefined;
+  return config.facts.capsJitter === true && (capAtBaseDelay(config) !== undefined || hasEqualBounds(config));
 }
 
 function defaultJitter(config: RetryConfig): RetryConstruct['jitter'] {
@@ -32,7 +34,8 @@ function defaultJitter(config: RetryConfig): RetryConstruct['jitter'] {
   if (optionValues(config, replacedBy).some((value) => value.is === 'object')) return { kind: 'no' };
   if (byDefault === 'unknown') return { kind: 'unknown', reason: 'the server schedules the retries' };
   if (!byDefault && hasRandomBaseDelay(config)) return { kind: 'unknown', reason: 'the first delay is random, but calls may share it' };
-  return { kind: byDefault ? 'yes' : 'no' };
+  if (!byDefault) return { kind: 'no' };
+  return capRemovesJitter(config) ? CAPPED : { kind: 'yes' };
 }
 
 /** If the catalog lists no enabling values, any truthy value other than `'none'` enables jitter. */
