@@ -17,7 +17,7 @@ function service(code: string, modules = 1, manifest: object = SERVICE) {
 async function lineOf(root: string, ...argv: string[]) {
   const { code, stdout } = await fallacies(root, 'check', ...argv);
   expect(code).toBe(0);
-  return /Not followed: (.*?)\. (?:Webhook|If there are)/.exec(stdout.replaceAll(/\s+/g, ' '))?.[1];
+  return /Not followed: (.*?)\. If one is a webhook, pass its function directly/.exec(stdout.replaceAll(/\s+/g, ' '))?.[1];
 }
 
 it.each(['desks.find()', 'ok, desks.show'])('counts routes that are given %s, also from the cache', async (handlers) => {
@@ -40,17 +40,6 @@ it.each([
   expect(await lineOf(service(code))).toBeUndefined();
 });
 
-it('says that a whole, large service has few entry points', async () => {
-  const root = service(routes(2, 'ok'), 59);
-  expect(await lineOf(root)).toBe('only 2 routes or jobs were found in 60 server files');
-  expect(await lineOf(root, 'src/lib')).toBeUndefined();
-  expect(await lineOf(service(routes(3, 'ok'), 59))).toBeUndefined();
-  expect(await lineOf(service('', 48))).toBeUndefined();
-  expect(await lineOf(service('', 59, { ...SERVICE, private: false, main: 'src/server.js', files: ['src'] }))).toBeUndefined();
-});
-
-it('says nothing of a site that has only pages', async () => {
-  const pages = Array.from({ length: 55 }, (_, n) => [`app/p${n}/page.tsx`, 'export default () => <p />;'] as const);
-  const manifest = JSON.stringify({ ...SERVICE, scripts: { start: 'next start' }, dependencies: { next: '15', react: '19' } });
-  expect(await lineOf(scratch({ 'package.json': manifest, ...Object.fromEntries(pages) }))).toBeUndefined();
+it('says nothing where it has no step to offer, as for a large service with few routes', async () => {
+  expect(await lineOf(service(routes(2, 'ok'), 59))).toBeUndefined();
 });

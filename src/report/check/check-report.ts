@@ -88,7 +88,7 @@ export interface Summary {
   readonly notCheckedInFull?: readonly string[];
   /** How many of those are among `filesJudged`, because rules ran on them; absent without any. */
   readonly filesJudgedInPart?: number;
-  /** What was missed, in words, if most routes have no known handler or very few entry points were found. */
+  /** What was missed, in words, if most routes have no known handler. */
   readonly notFollowed?: string;
   /** Why no file was judged, as the warning says it. */
   readonly nothingJudged?: string;
