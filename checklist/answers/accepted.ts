@@ -1,11 +1,11 @@
 import type { Finding, Suppression } from '../../rules/shared/core/finding.ts';
 
-/** Accepted is what is suppressed with who, why and until when, and that day is not over. */
+/** A comment with a reason accepts its finding, until the day that it may name is over. */
 export function isAccepted({ suppression }: Finding, date: string): boolean {
-  return suppression !== undefined && missingFrom(suppression, date) === undefined;
+  return Boolean(suppression?.reason) && (suppression?.until ?? date) >= date;
 }
 
-/** What a suppression lacks to count as an accepted risk. */
+/** What a suppression lacks to say who answers for it, and until when. */
 export function missingFrom({ reason, owner, until }: Suppression, date: string): string | undefined {
   const lacks = [reason ? '' : 'a reason', owner ? '' : 'an owner', until ? '' : 'an expiry'].filter((word) => word !== '');
   if (lacks.length > 0) return `suppressed without ${lacks.join(' and ')}`;

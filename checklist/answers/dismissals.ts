@@ -43,6 +43,6 @@ function dismissesRisk(entry: CitingEntry, risk: string | undefined, place: Plac
   return entry.id === risk && coversPlace(entry, place);
 }
 
-export function dismissesFinding(entry: TriageEntry, { fingerprint, rule, messageId, location }: Finding): boolean {
+export function dismissesFinding(entry: CitingEntry, { fingerprint, rule, messageId, location }: Finding): boolean {
   return namesFingerprint(entry.id, fingerprint) || dismissesRisk(entry, riskOfRule(rule, messageId), placeOf(location));
 }

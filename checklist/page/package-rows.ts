@@ -39,11 +39,11 @@ export function packageRows(reviewed: Reviewed): readonly PageDependency[] {
   }));
 }
 
-/** A store or a queue that is given no address or credentials may work within the process. */
+/** A verb such as `publish` is too little to call a package a queue, unless it is given an address or credentials. */
 function unfollowedUses({ gaps, system, includesPath }: Reviewed): readonly Use[] {
   const unfollowed = new Set(gaps.map(({ name }) => name));
-  return system.unknownImports.flatMap(({ name, kind, isRemote, location }) => {
-    const isDependency = kind === 'http' || (isRemote === true && (kind === 'store' || kind === 'queue'));
+  return system.unknownImports.flatMap(({ name, kind, isRemote, isOnlyByVerb, location }) => {
+    const isDependency = kind === 'http' || kind === 'store' || (kind === 'queue' && (isRemote ?? !isOnlyByVerb));
     return isDependency && unfollowed.has(name) && includesPath(location.path) ? { name, at: placeOf(location) } : [];
   });
 }

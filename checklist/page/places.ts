@@ -54,7 +54,7 @@ export function workerPlaces(workers: readonly Worker[]): readonly FoundPlace[] 
   return workers.map((worker) => ({
     id: worker.id ?? '',
     kind: worker.kind,
-    text: workerText(worker),
+    text: workerText(worker) + (worker.unfollowed ? ' Its work was not followed.' : ''),
     at: worker.at,
     also: [],
     lines: workerLines(worker),

@@ -34,18 +34,19 @@ const BEHIND_PACKAGE: Readonly<Record<Kind, Hidden>> = {
 export function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
   const inScope = unknownImports.filter(({ location }) => only?.files.has(location.path) !== false);
   const gaps = new Map<string, Gap>();
-  for (const { kind, name, location } of inScope) {
+  for (const { kind, name, location, isFile } of inScope) {
     const key = `${kind} ${name}`;
     if (kind === 'missing' || gaps.has(key)) continue;
     const { noun, what, hides, items, untilDeclared = [] } = BEHIND_PACKAGE[kind];
     const isUnjudged = inScope.some((one) => one.kind === kind && one.name === name && one.hasUnjudgedCalls === true);
+    const why = isFile ? 'is a client whose code is not judged' : `looks like a ${noun} package and is not in the catalog`;
     gaps.set(key, {
       path: location.path,
       line: location.start.line,
       kind: `unknown ${noun} package`,
       name,
       files: new Set(inScope.flatMap((one) => (one.name === name ? one.location.path : []))).size,
-      reason: `${name} looks like a ${noun} package and is not in the catalog, so its ${what} may be missed.`,
+      reason: `${name} ${why}, so its ${what} may be missed.`,
       ...(isUnjudged && { remedy: `Run \`fallacies explain ${name}\` and add its draft to \`clients\` in the settings.` }),
       hides,
       items: isUnjudged ? [...items, ...untilDeclared] : items,

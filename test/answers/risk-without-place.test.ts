@@ -29,7 +29,10 @@ it('is listed once when the reviews of two services are merged', async () => {
   for (const name of ['cart', 'stock']) write(root, `${name}.json`, JSON.stringify(await reviewOf(root, '--service', name)));
   for (const format of ['md', 'html']) {
     expect(
-      (await fallacies(root, 'merge', 'cart.json', 'stock.json', '--format', format)).stdout.match(new RegExp(TITLE, 'g')),
+      (await fallacies(root, 'merge', 'cart.json', 'stock.json', '--format', format)).stdout
+        .split('Open work')
+        .at(-1)
+        .match(new RegExp(TITLE, 'g')),
     ).toHaveLength(1);
   }
 });

@@ -118,7 +118,7 @@ describe('the timeout of a row', () => {
     const schema = 'datasource db {\n provider = "postgresql"\n url = "postgresql://db/shop"\n}';
     const said = await cells(code, { ...filler, 'stray.ts': stray, 'stray/schema.prisma': schema });
     expect(JSON.stringify(said)).not.toMatch(/Host called by|imports this file/);
-    expect(Object.values(said)).toEqual(['timeout unknown: its client was not found']);
+    expect(Object.values(said)).toEqual(['timeout unknown: its client was not found', 'timeout unknown: package not followed']);
   });
 
   it('does not blame a URL whose branch has a timeout', async () => {
@@ -229,14 +229,15 @@ describe('the peers', () => {
 
 describe('a row claims no more than was seen', () => {
   it.each([
-    ['', []],
-    ['{ maxListeners: 5 }', []],
-    ["{ host: 'bus' }", ['relay']],
-    ["'nats://bus:4222'", ['relay']],
-    ['process.env.RELAY_KEY', ['relay']],
-  ])('of an unknown package that is given (%s): %j', async (given, names) => {
-    const code = `import { bus } from './bus'; ${route("await bus.publish('seen', { url: req.url })")}`;
-    const files = { 'bus.ts': `import { PubSub } from 'relay'; export const bus = new PubSub(${given});` };
+    ['PubSub', '', ['relay']],
+    ['Relay', '', []],
+    ['Relay', '{ maxListeners: 5 }', []],
+    ['Relay', "{ host: 'bus' }", ['relay']],
+    ['Relay', "'nats://bus:4222'", ['relay']],
+    ['Relay', 'process.env.RELAY_KEY', ['relay']],
+  ])('of an unknown package whose %s is given (%s): %j', async (made, given, names) => {
+    const code = `import { hub } from './bus'; ${route("await hub.publish('seen', { url: req.url })")}`;
+    const files = { 'bus.ts': `import { ${made} } from 'relay'; export const hub = new ${made}(${given});` };
     const { pageDependencies, blindSpots } = await review(code, files, { relay: '1' });
     expect(pageDependencies.map(({ name }) => name)).toEqual(names);
     expect(JSON.stringify(blindSpots)).toContain('relay looks like a queue package');

@@ -46,11 +46,11 @@ describe('"Start here"', () => {
     handler('join', FETCH, FETCH, WRITES) +
     handler('seedDemo', FETCH, WRITES);
 
-  it('leads with the worst problem, before the summary', async () => {
+  it('leads with the worst problem, after the verdicts', async () => {
     const root = service(code);
     const review = await json(root);
     expect(violations('review', review)).toEqual([]);
-    expect(await page(root)).toMatch(/Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+## Summary/);
+    expect(await page(root)).toMatch(/Part 2\.7[^]+## Start here\n\n1\. \*\*Remote calls lack a timeout[^#]+## Dependencies/);
   });
 });
 

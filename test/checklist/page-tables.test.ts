@@ -170,9 +170,7 @@ it('lists equal retries in one row', async () => {
   const root = service({}, `${retry}\n${retry}`);
   expect(await rowsOf(root)).toEqual([[2, '3', 'fixed, 2 s', 'no', '`fetch`', 'none seen']]);
   const text = await page(root);
-  expect(text).toMatch(
-    /your code retries \(3 attempts, fixed delay, no jitter\)[^]+Table of retries \(2 places\)[^]+No lock was recognised/,
-  );
+  expect(text).toMatch(/your code retries \(3 attempts, fixed delay, no jitter\)[^]+Table of retries \(2 places\)/);
   expect(text).not.toContain('No retry of');
 });
 

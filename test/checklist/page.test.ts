@@ -151,7 +151,7 @@ describe('the page of a team', () => {
     record(root, entries);
     const text = await page(root);
     expect(new Set(text.match(/entry-\d/g)).size).toBe(7);
-    expect(text).toMatch(/entry-7[^]+## Summary[^]+no common transaction/);
+    expect(text).toMatch(/## Checklist[^]+entry-7[^]+no common transaction/);
     record(root, { ...entries, conclusion: { recommendation: { text: 'Ship it.' } } });
     expect(await page(root)).toMatch(/^# Design review: /);
     expect(await page(root, '--evidence')).toContain('☑ N/a');

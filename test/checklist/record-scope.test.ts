@@ -41,8 +41,7 @@ describe('the review of a service', () => {
     const cart = await reviewOf(root, '--service', 'cart');
     expect(cart).toMatchObject({ progress: { rated: 10, finished: true }, conclusion: { meeting: { verdict: 'approved', by: 'Bo' } } });
     const stock = await printed(root, 'review', '--service', 'stock', '--format', 'md');
-    expect(stock).toContain('0 of 10 guidelines rated, no outcome yet');
-    expect(stock).not.toMatch(/Review finished|☑ Approved/);
+    expect(stock).not.toMatch(/Progress|Rating: |Review finished|☑ Approved/);
     expect(stock).toContain('`fallacies review --service stock -o review.html`, or run `fallacies answer --service stock FILE:LINE');
   });
 

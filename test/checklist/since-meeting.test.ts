@@ -69,7 +69,7 @@ describe('an outcome', () => {
     const pages = [await printed(root, 'summary'), (await fallacies(root, 'merge', 'r.json')).stdout];
     for (const page of pages) for (const name of [...names, 'users.js']) expect(page).toContain(name);
     expect(await printed(root, 'brief')).toContain('1 problem and 8 hotspots appeared or reopened');
-    expect(pages[0]?.split('Checklist')[1]?.match(/\[new\]/g)).toHaveLength(8);
+    expect(pages[0]?.split('Other places, by guideline')[1]?.match(/\[new\]/g)).toHaveLength(8);
     expect(await record(root, { id: 'src/join.js:6', dismiss: 'A sweep repairs it' })).toMatch(
       /approved on\s+2026-03-01[^]+new: src\/users\.js/,
     );

@@ -149,13 +149,13 @@ describe('acceptance', () => {
   });
 
   it.each([
-    ['a reason', { ...all, reason: undefined }],
-    ['an owner', { ...all, owner: undefined }],
-    ['an expiry', { ...all, until: undefined }],
-  ])('without %s the item stays fail', (lacks, { ...given }) => {
+    ['a reason', { ...all, reason: undefined }, 'fail', 'suppressed without a reason'],
+    ['an owner', { ...all, owner: undefined }, 'accepted', 'ignored until 2026-03-01: the gateway'],
+    ['an expiry', { ...all, until: undefined }, 'accepted', 'accepted by ana: the gateway'],
+  ])('without %s fails the item on owners, and its own only for the reason', (_lacks, { ...given }, verdict, note) => {
     const found = suppressed(Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)));
-    expect(item(found, '1.1').verdict).toBe('fail');
-    expect(item(found, '1.1').evidence[0]?.note).toContain(`suppressed without ${lacks}`);
+    expect(item(found, '1.1').verdict).toBe(verdict);
+    expect(item(found, '1.1').evidence[0]?.note).toContain(note);
     expect(item(found, '10.4').verdict).toBe('fail');
   });
 

@@ -262,7 +262,7 @@ await run({ taskList: { mail: async () => note('a'), print: async () => note('b'
     const { workers = [] } = await reviewOf(root);
     expect(workers).toHaveLength(12);
     const { stdout } = await fallacies(root, 'review');
-    const question = /webhook runs twice[^☐]+/.exec(stdout)?.[0] ?? '';
+    const question = /webhook runs twice\?\*\*[^☐]+/.exec(stdout)?.[0] ?? '';
     expect(question.split('<summary>7 more</summary>').map((part) => part.match(/- \[server\.ts:/g)?.length)).toEqual([5, 7]);
   });
 

@@ -16,7 +16,7 @@ describe('review', () => {
     const { code, stdout, asked } = await runCli(['review', root]);
     expect(asked).toMatchObject({ root, paths: [], contexts: ['server'], preset: 'all' });
     expect(code).toBe(0);
-    expect(stdout.split('\n')[0]).toBe(`# Design review checklist: ${path.basename(root)}`);
+    expect(stdout.split('\n')[0]).toBe(`# Design review checklist (Part 2.7): ${path.basename(root)}`);
     expect(stdout).toMatch(/^2026-03-01 · .*by fallacies /m);
   });
 

@@ -11,8 +11,9 @@ import { MEETING_TEXTS, meetingDemo } from '../report/meeting-demo.ts';
 import { DEMO, DEMO_DATE, HOSTILE_NAMES, withHostileText, withoutConclusion, withRows } from '../report/reviews.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
 import { runDist } from '../support/dist-cli.ts';
-import { fallacies } from '../support/real-cli.ts';
+import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
+import { seatShop } from '../support/seat-shop.ts';
 
 const BEFORE_BACKTICKS = HOSTILE_NAMES.slice(0, 3).join(' ');
 /** A reviewer's text may have bold and italics, but none of these. */
@@ -90,10 +91,12 @@ describe('the HTML report', () => {
 
   it('has the ten guidelines, the counts and one list on its first screen, also without scripts', async () => {
     const page = await open(await blankHtml(), { viewport: { width: 1440, height: 900 }, javaScriptEnabled: false });
-    expect(await page.locator('.tile').count()).toBe(10);
-    expect(await page.locator('#opening .title').innerText()).toMatch(/\d+ problems open[^]+\d+ questions open[^]+No outcome yet/);
+    expect(await page.locator('#summary tbody tr').count()).toBe(10);
+    expect(await page.locator('#opening .title').innerText()).toMatch(
+      /checklist \(Part 2\.7\)[^]+\d+ problems open[^]+\d+ questions open[^]+No outcome yet/,
+    );
     expect((await page.locator('#start .badge:visible').allInnerTexts()).join()).toMatch(/^Critical(?:,Critical)*(?:,High)*(?:,Hotspot)*$/);
-    const list = (await page.locator('#start li:nth-child(-n+6)').last().boundingBox()) ?? expect.unreachable();
+    const list = (await page.locator('#start li').first().boundingBox()) ?? expect.unreachable();
     expect(list.y + list.height).toBeLessThan(900);
   });
 
@@ -109,14 +112,15 @@ describe('the HTML report', () => {
       expect(await page.locator('.place[data-state=settled]').count()).toBe(answered);
     }
     expect(visited.size).toBe(10);
-    expect(await page.locator('#tally-8').innerText()).toBe('All answered');
+    expect(await page.locator('#tally-8').innerText()).toBe('With your answers: nothing open.');
+    expect(await page.innerText('#verdict-8')).toBe('Not decided');
     await page.getByRole('button', { name: 'Next hotspot' }).press('Enter');
     expect(await page.locator('#decision :focus').count()).toBe(1);
   });
 
   it('counts the open questions as the printed page does, and the ratings in its meter', async () => {
     const [page, printed] = [await open(await blankHtml()), await open(await blankHtml(), { javaScriptEnabled: false })];
-    const counts = '#meter, #open-questions, .tally';
+    const counts = '#meter, #open-questions, #summary td';
     expect(await page.locator(counts).allInnerTexts()).toEqual(await printed.locator(counts).allInnerTexts());
     const asked = await page.locator('.question').count();
     expect(await page.innerText('#open-questions')).toBe(`${asked} questions open`);
@@ -133,7 +137,7 @@ describe('the HTML report', () => {
     await page.locator('#g4').getByLabel('Dismiss', { exact: true }).check();
     await page.keyboard.type('One writer');
     expect(await page.locator('#conflict-4').innerText()).toBe('');
-    expect(await page.locator('.tile[href="#g4"]').innerText()).toMatch(/1 dismissed\s+Met/);
+    expect(await page.locator('#row-4').innerText()).toMatch(/Not decided\s+With your answers: 1 dismissed[^]+Met$/);
   });
 
   it("writes out a hidden character of a risk's title in the action table", async () => {
@@ -180,8 +184,8 @@ describe('the HTML report', () => {
 
   it.each([
     ['a conclusion', answeredHtml, 'Charged before recorded'],
-    ['none', blankHtml, 'moves money through Stripe with no idempotency key'],
-  ])('shows the most harmful risk on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
+    ['none', blankHtml, 'Remote calls lack a timeout'],
+  ])('says what fails on the first screen of a laptop and a phone, with %s', async (_name, content, title) => {
     for (const viewport of [
       { width: 1280, height: 700 },
       { width: 375, height: 700 },
@@ -216,13 +220,46 @@ describe('the HTML report', () => {
     expect(await page.locator('.problem:target figure.code:visible').count()).toBeGreaterThan(0);
   });
 
-  it('counts every hotspot on a tile, and has a legend for each colour', async () => {
-    const page = await open(await toHtml(withRows(review, 20), NO_SOURCES));
-    expect(await page.locator('#tally-5').innerText()).toMatch(/\b20 hotspots$/);
-    const colours = (selector: string): Promise<readonly string[]> =>
-      page.evaluate(`[...document.querySelectorAll('${selector}')].map((one) => getComputedStyle(one).getPropertyValue('--tone'))`);
-    expect(await colours('.tile-legend .number')).toEqual(expect.arrayContaining([...(await colours('.tile .number'))]));
-    expect(await page.locator('.tile-legend').innerText()).toMatch(/critical\s+high\s+medium\s+low/);
+  it('goes on from an answer with Enter and Tab, and does not scroll when the bar gets the focus', async () => {
+    const page = await open(await blankHtml());
+    await page.getByRole('button', { name: 'Next hotspot' }).press('Enter');
+    const first = await page.locator('.current').getAttribute('id');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('ok');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    expect(await page.locator('.place[data-state=settled]').getAttribute('id')).toBe(first);
+    expect(await page.locator('.current:has(input:focus)').getAttribute('id')).not.toBe(first);
+    const top = await page.evaluate('scrollY');
+    for (const selector of ['#next', 'nav [data-saves]', 'nav .step']) await page.evaluate(`document.querySelector('${selector}').focus()`);
+    expect(await page.evaluate('scrollY')).toBe(top);
+  });
+
+  it('fits 400 px with every fold open, and shows the whole bar', async () => {
+    const page = await open(await blankHtml(), { viewport: { width: 400, height: 700 } });
+    await page.evaluate('for (const details of document.querySelectorAll("details")) details.open = true');
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(400);
+    expect(await page.evaluate('[...document.querySelectorAll("nav .links")].map((bar) => bar.scrollWidth - bar.clientWidth)')).toEqual([
+      0,
+    ]);
+  });
+
+  it('counts a dismissed problem again as soon as it is reopened', async () => {
+    const root = seatShop();
+    await answerBatch(root, [{ id: 'no-timeout', dismiss: 'A sidecar ends it' }]);
+    const page = await open((await fallacies(root, 'review', '--format', 'html')).stdout);
+    const before = Number.parseInt(await page.innerText('#open-work'), 10);
+    expect(await page.innerText('#tally-1')).toBe('');
+    await page.getByLabel('Reopen').check();
+    expect([Number.parseInt(await page.innerText('#open-work'), 10), await page.innerText('#verdict-1')]).toEqual([before + 1, 'Fails']);
+    expect(await page.innerText('#tally-1')).toMatch(/^With your answers: \d problem/);
+  });
+
+  it("prints the reviewers' risks that the page folds", async () => {
+    const page = await open(await answeredHtml());
+    await showEvidence(page);
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.innerText('#reviewer-risks')).toContain(RISK_TITLES[0]);
   });
 
   it('prints every place of a problem in the hand-out, and says what it leaves out', async () => {

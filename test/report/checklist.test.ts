@@ -50,26 +50,26 @@ describe('the table of items', () => {
     expect(failing.length).toBeGreaterThan(10);
     for (const { id, evidence } of failing) {
       for (const { path, line, risk } of evidence.filter(({ verdict }) => verdict === 'breaks')) {
-        expect(row(id)).toMatch(new RegExp(`Fails \\(\`${risk ?? ''}\`\\): [^<]*\`${path}:${String(line)}\``));
+        expect(row(id)).toMatch(new RegExp(`Places \\(\`${risk ?? ''}\`\\): [^<]*\`${path}:${String(line)}\``));
       }
     }
   });
 
-  it('prints no count of passing places, and calls an item without recognised code "not seen"', () => {
+  it('prints no count of passing places, and calls an item without recognised code "nothing to check"', () => {
     expect(toChecklist(review)).not.toMatch(/\d+ of \d+|Start at/);
-    expect(row('4.3')).toContain('| not seen |');
+    expect(row('4.3')).toContain('| nothing to check |');
   });
 
   it('gives the sentence of an answer, and marks one that does not count', () => {
     const text = toChecklist(review);
-    expect(row('9.7')).toContain('✅ pass | Answered yes by Ada');
+    expect(row('9.7')).toContain('✅ holds<br>Answered yes by Ada');
     expect(text).toMatch(/9\.7: yes.+The mesh exports them\./);
     expect(text).toMatch(/Orders are queued\..+proposed/);
     expect(text).toMatch(/Nothing is cached\..+The answer .+ expired on 2027-01-05\./);
   });
 
   it('names the draft that disputes a pass', () => {
-    expect(row('7.4')).toMatch(/✅ pass \| Draft risks: (?:kept-lock|R\d)/);
+    expect(row('7.4')).toMatch(/✅ holds<br>Draft risks: (?:kept-lock|R\d)/);
   });
 });
 

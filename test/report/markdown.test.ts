@@ -33,10 +33,9 @@ const isTable = (token: Token): token is Tokens.Table => token.type === 'table';
 describe('the review as Markdown', () => {
   it('has its parts in order', () => {
     expect([...plain.matchAll(/^##? (.+)$/gm)].map(([, heading]) => heading)).toEqual([
-      'Design review checklist: orders',
-      'Start here',
-      'Summary',
+      'Design review checklist (Part 2.7): orders',
       'Checklist',
+      'Start here',
       'Decision record',
       'What was not seen',
     ]);
@@ -46,8 +45,7 @@ describe('the review as Markdown', () => {
   });
 
   it('states that the review proves nothing, also where it found nothing', () => {
-    for (const page of [plain, toMarkdown(buildReview(analysis(), meta()))])
-      expect(page).toContain('Nothing here proves that a guideline is met.');
+    for (const page of [plain, toMarkdown(buildReview(analysis(), meta()))]) expect(page).toContain('"Not decided" is no pass');
   });
 
   it('renders every table with the same number of cells in each row', () => {

@@ -8,6 +8,7 @@ import { SIGNED } from '../support/answer-project.ts';
 import { ALL_ROWS, RETRIES, seatShop } from '../support/seat-shop.ts';
 import { answerBatch, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
+import { verdictsIn } from './reviews.ts';
 
 const PROBLEMS = 3;
 const [LAST_DAY, LATER] = ['2090-01-31', '2090-02-01'];
@@ -40,7 +41,7 @@ function workIn(text: string, row: RegExp, titles: readonly string[]): string[] 
   });
 }
 
-it('every format prints the same open work, with the same severities and in the same order', async () => {
+it('every format prints the same open work, with the same severities and in the same order, and the same ten verdicts', async () => {
   const root = seatShop(ALL_ROWS + RETRIES);
   const run = async (...argv: string[]) => (await fallacies(root, ...argv)).stdout;
   const found = (JSON.parse(await run('review', '--json')) as Review).systemRisks.filter(({ practice }) => !practice);
@@ -122,8 +123,23 @@ it('every format prints the same open work, with the same severities and in the 
       const start = workIn(between(html, 'id="start"', '</ol>'), /<li/, titles);
       expect(start.slice(0, serious.length)).toEqual(serious);
       expect(start.length).toBeLessThanOrEqual(Math.max(3, serious.length));
-      for (const text of [md, summary]) expect(workIn(between(text, 'Start here\n', 'Summary\n'), /^ *\d+\. /m, titles)).toEqual(start);
-      expect(workIn(brief, /\n/, titles)).toEqual(start.slice(0, Number(/the first (\d+)/.exec(brief)?.[1] ?? Infinity)));
+      for (const text of [md, summary])
+        expect(
+          workIn(
+            between(text, 'Start here\n', text.includes('Risks from reviewers\n') ? 'Risks from reviewers\n' : 'Dependencies\n'),
+            /^ *\d+\. /m,
+            titles,
+          ),
+        ).toEqual(start);
+      expect(
+        workIn(
+          between(brief, 'Start here', '\n\n'),
+          /\n/,
+          titles.map((title) => title.slice(0, 30)),
+        ),
+      ).toEqual(
+        start.slice(0, Number(/the first (\d+)/.exec(brief)?.[1] ?? Infinity)).map((work) => work.slice(0, work.indexOf(' ') + 31)),
+      );
 
       const counts = severities.flatMap((severity) => {
         const { length } = open.filter((work) => work.severity === severity);
@@ -132,9 +148,14 @@ it('every format prints the same open work, with the same severities and in the 
       expect(between(html, '<header class="title"', '</header>').match(/\d+ (?:critical|high|medium|low)/g) ?? []).toEqual(counts);
       for (const text of [md, summary, brief, mergedMd, mergedHtml])
         expect(/ open \\?\(([^\\)]+)/.exec(text)?.[1] ?? '').toBe(counts.join(', '));
-      const tiles = (text: string) => [...text.matchAll(/class="tally"[^>]*>([^<]+)/g)].map(([, tally]) => tally);
-      expect(tiles(html)).toHaveLength(10);
-      expect(tiles(mergedHtml)).toEqual(tiles(html));
+      const verdicts = review.guidelines.map(({ standing }) => standing.verdict);
+      for (const text of [html, md, summary, brief, await page('checklist'), mergedMd, mergedHtml])
+        expect(verdictsIn(text, review)).toEqual(verdicts);
+      for (const { guidelines, id } of review.openWork.filter((work) => !risks.some((one) => one.id === work.id && one.state === 'draft')))
+        expect(
+          guidelines.map((number) => verdicts[number - 1]),
+          id,
+        ).toEqual(guidelines.map(() => 'fails'));
     }),
     { seed: 2027, numRuns: 15, endOnFailure: true },
   );

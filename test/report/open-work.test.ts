@@ -19,9 +19,9 @@ it("merges a service's ratings and work as its page has them, from a file that i
   const root = await record(seatShop(), met('G10'), met('G4'), CRITICAL);
   expect((await fallacies(root, 'review', '-o', 'shop.json')).stderr).toBe('');
   const { stdout } = await fallacies(root, 'merge', 'shop.json');
-  expect(stdout).toMatch(/Trade-offs are explicit \| Nothing seen either way \| +\| Met \|/);
-  expect(stdout).toContain('| 1 risk | 1 critical | Met, but 1 serious open |');
-  expect(stdout).not.toMatch(/SIGTERM|❌ fail/);
+  expect(stdout).toMatch(/Trade-offs are explicit \| ⚠ Not seen: recent decision records \| Met \|/);
+  expect(stdout).toContain('| ❌ Fails: Seats are sold twice (critical) | Met, but 1 serious open |');
+  expect(stdout).not.toMatch(/SIGTERM|❌ Fails: No /);
 });
 
 it.each(['html', 'md', 'summary', 'brief'])('%s counts a critical risk, starts with it, and qualifies a rating of met', async (format) => {

@@ -58,7 +58,7 @@ describe.each(Object.entries(RENDERERS))('the format %s', (_format, render) => {
       'stored',
     );
     const text = await render(stored);
-    expect(text).toContain(`Design review checklist: ${stored.repository.name}`);
+    expect(text).toContain(`Design review checklist (Part 2.7): ${stored.repository.name}`);
     expect(withoutScript(text)).not.toMatch(/undefined|NaN/);
   });
 });
@@ -72,12 +72,12 @@ it.each([toMarkdown, toChecklist])('keeps dismissals, drafts and stale answers v
 });
 
 it.each([
-  ['1.1', /❌ fail \| Fails \(`no-timeout`\): `shipping\/src\/main\.ts:7` \|$/],
-  ['1.6', /◐ partial/],
-  ['4.1', /☑ accepted \| Accepted or dismissed .+`orders\/src\/main\.ts:27`/],
-  ['6.3', /❌ fail .+`risk-0`\): `payments\/src\/main\.ts:20`/],
-  ['7.4', /✅ pass \| {2}\|$/],
-  ['9.7', /✅ pass \| Answered yes by Ada/],
+  ['1.1', /❌ fails<br>Places \(`no-timeout`\): `shipping\/src\/main\.ts:7` \|/],
+  ['1.6', /\| unknown \|/],
+  ['4.1', /☑ accepted<br>Accepted or dismissed .+`orders\/src\/main\.ts:27`/],
+  ['6.3', /❌ fails.+`risk-0`\): `payments\/src\/main\.ts:20`/],
+  ['7.4', /✅ holds \|/],
+  ['9.7', /✅ holds<br>Answered yes by Ada/],
 ])('gives item %s of the checklist its verdict and places', async (id, expected) => {
   const lines = toChecklist(await answered()).split('\n');
   expect(lines.find((line) => line.startsWith(`| ${id} `))).toMatch(expected);

@@ -172,6 +172,8 @@ export interface EntryReach {
   readonly registeredAt?: Location;
   readonly by: EntryLatency['entry']['by'];
   readonly poller?: PollerKind;
+  /** A timer that is listed only because its work is unknown. */
+  readonly isUnfollowed?: true;
   /** It verifies a sender's signature, tests a provider's event without one, or only its path suggests a webhook. */
   readonly webhook?: 'verified' | 'unsigned' | 'named' | undefined;
   /** One of its names hints at a webhook, if only that of its file. */
@@ -237,6 +239,8 @@ export interface UnknownImport {
   readonly isOnlyByVerb?: true;
   /** Some file gives the package an address or credentials. Without that, it may work within the process. */
   readonly isRemote?: true;
+  /** It is no package: `name` is the path of a client that is not judged, such as a generated one. */
+  readonly isFile?: true;
 }
 
 /** A call, decorator or base class that comes from an uncatalogued package. */

@@ -8,6 +8,7 @@ import { workflowTasksIn } from '../messaging/index.ts';
 import { receiversIn } from '../../models/entries/senders/index.ts';
 import { combined } from './entry-delivery.ts';
 import type { EntryReach } from './facts.ts';
+import { hasUnfollowedWork } from './unfollowed-work.ts';
 import type { ReachOf } from './worker-entry.ts';
 
 export function internalWorkersIn(program: Program, unit: FileUnit, reachOf: ReachOf): readonly EntryReach[] {
@@ -19,7 +20,8 @@ export function internalWorkersIn(program: Program, unit: FileUnit, reachOf: Rea
     const entry = reachOf(unit, { by: 'cron', what, paths: [], span, handlers, loop, ...(poller && { poller: kind }) });
     // A timer that only reads refreshes a cache, or waits for a result. One that sets itself again may also be a reconnection.
     const works = [...entry.reaches].some(({ effect }) => (kind === 'timer' ? effect === 'write' : effect !== 'read'));
-    return poller || works ? [entry] : [];
+    if (poller || works) return [entry];
+    return kind !== 'timer' && hasUnfollowedWork(program, handlers) ? [{ ...entry, isUnfollowed: true }] : [];
   });
   const unrouted = receiversIn(program, unit, ['signature']).filter((one) => one.unrouted !== undefined);
   const webhooks = unrouted.map(({ span, handlers, delivery }): EntryReach => ({

@@ -72,7 +72,7 @@ function candidatesIn(unit: FileUnit): readonly Candidate[] {
   ];
 }
 
-function isStandardMethod(name: string): boolean {
+export function isStandardMethod(name: string): boolean {
   return PROMISE_METHOD.test(name) || DATA_METHOD.test(name);
 }
 

@@ -1,11 +1,13 @@
 /** Imports behind which the analysis cannot see. */
+import { filePosition, filesUsedBy, operationsIn } from '../../link/callgraph/index.ts';
 import { LOCK_PACKAGE, QUEUE_PACKAGE, QUEUE_PRODUCT, type PackageKind } from '../../link/heuristics/index.ts';
 import { locate, type FileUnit } from '../../link/ir/index.ts';
+import { defineQuery } from '../../link/query/index.ts';
 import type { Program } from '../../link/values/index.ts';
 import type { PackageUse, UnknownImport } from './facts.ts';
 import { isUnknownPackage, packageUsesIn } from './package-uses.ts';
 
-/** `import './missing'`, and uncatalogued packages by their names and their use. One for each package and kind. */
+/** `import './missing'`, generated clients, and uncatalogued packages by their names and their use. One for each package and kind. */
 export function unknownImportsIn(program: Program, unit: FileUnit): readonly UnknownImport[] {
   const used = packageUsesIn(program, unit).flatMap((use) => use.kinds.flatMap((kind) => byUse(program, use, kind) ?? []));
   const found = new Map<string, UnknownImport>();
@@ -27,6 +29,8 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
     .flatMap(({ specifier, span }): UnknownImport[] => {
       const target = program.binder.resolve(unit.path, specifier);
       if (target.kind === 'unresolved' && target.internal) return [{ kind: 'missing', name: specifier, location: locate(unit, span) }];
+      if (target.kind === 'file' && isUnjudgedClient(program, target.path))
+        return [{ kind: 'http', name: target.path, isFile: true, location: locate(unit, span) }];
       if (target.kind !== 'package' || !isUnknownPackage(program, target.name)) return [];
       const { name } = target;
       const kind = LOCK_PACKAGE.test(name) ? 'lock' : QUEUE_PACKAGE.test(name) || QUEUE_PRODUCT.test(name) ? 'queue' : undefined;
@@ -34,6 +38,20 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
       return [{ kind, name, location: locate(unit, span) }];
     });
 }
+
+/** A module that is not judged, such as OpenAPI's output, and that sends requests from such code. */
+const isUnjudgedClient = defineQuery(
+  (program: Program, path: string): boolean => {
+    const isUnjudged = (unit: FileUnit | undefined): unit is FileUnit => unit !== undefined && filePosition(program, unit) === undefined;
+    if (!isUnjudged(program.unit(path))) return false;
+    return [...filesUsedBy(program, [path])]
+      .map((used) => program.unit(used))
+      .filter(isUnjudged)
+      .flatMap((unit) => [...operationsIn(program, unit, 'client'), ...operationsIn(program, unit, 'remote-call')])
+      .some(({ callee }) => callee.library.category === 'http');
+  },
+  { key: (_program, path) => path },
+);
 
 /** The operations of a `clients` entry that describe a use of each kind. `value` creates an object with declared methods. */
 const DESCRIBED_BY: Readonly<Record<PackageKind, readonly PackageUse['declaredAs'][]>> = {

@@ -129,7 +129,8 @@ export function changeSections({ changes }: Review, markup: Markup): readonly Se
   const added = changes.new.map((change) => row(change, place(change.at)));
   // These places are in the earlier commit, so a link would lead to the wrong line.
   const fixed = changes.fixed.map((change) => row(change, code(placeLabel(change.at))));
-  const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(from), verdict(to)] }));
+  const printed = (word: string): string => (word === 'partial' ? 'unknown' : word);
+  const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(printed(from)), verdict(printed(to), to)] }));
   const dependencies = (changes.newDependencies ?? []).map(({ service, peer, at }) => ({
     cells: [text(`${service} → ${peer}`), at ? place(at) : '–'],
   }));

@@ -1,32 +1,43 @@
-/** Every item of the checklist in one table, as Markdown for a pull request or design document. */
+/** The table of verdicts with every item of the checklist, as Markdown for a pull request or design document. */
 import type { Evidence, GuidelineRating, ItemReview, Review } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { actionTable } from './actions.ts';
 import { authorOf } from './assignment.ts';
 import { changeCounts } from './changes.ts';
 import { recordedSections, reviewerRiskSection } from './checklist/recorded.ts';
+import { incompleteLine, notFollowedLine } from './checklist/unseen.ts';
+import { checklistTitle, VERDICT_COLUMNS, VERDICT_LEGEND, verdictCell } from './checklist/verdicts.ts';
+import { glancesOf, type Glance } from './checklist/work.ts';
 import { concludedEntries, contradiction, RATING_COLUMNS, ratingCells } from './conclusion.ts';
-import { bylineOf, subjectOf, verdictNotes } from './heading.ts';
+import { bylineOf, verdictNotes } from './heading.ts';
 import { labelOf, riskLabels } from './labels.ts';
 import { markdownMarkup, markdownPage } from './markdown-markup.ts';
 import { withContent, type Markup, type PageOptions } from './markup.ts';
 import { outcomeLine, sinceList } from './outcome.ts';
-import { printedId, VERDICT_LEGEND } from './phrases.ts';
+import { printedId } from './phrases.ts';
 import { ageOf, progressOf } from './progress.ts';
 import { marks, spaced, stacked } from './prose.ts';
 import { scopeNote } from './record-scope.ts';
 
 export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions = {}): string {
   const markup = markdownMarkup(review, base);
-  const { text, strong, verdict, table } = markup;
+  const { text, strong, table } = markup;
   const { changes, guidelines } = review;
-  const rows = guidelines.flatMap(({ number, title, verdict: worst, rating, items }) => [
-    { cells: [strong(`${number}. ${title}`), verdict(worst), rating ? ratingLines(rating, review, markup) : ''] },
-    ...items.map((item) => ({
-      cells: [text(`${item.id} ${item.title}`), resultOf(item, review, markup), itemPlaces(item, review, markup)],
-    })),
-  ]);
+  const rows = glancesOf(review).flatMap((glance, index) => {
+    const { number, title, question } = glance;
+    const { rating, items = [] } = guidelines[index] ?? {};
+    const rated = rating ? ratingLines(rating, review, markup) : '';
+    return [
+      { cells: [strong(`${number}. ${title}`), verdictCell(glance, markup), text(question), rated] },
+      ...items.map((item) => {
+        const result = stacked(markup, resultOf(item, glance, review, markup), itemPlaces(item, review, markup));
+        return { cells: [text(`${item.id} ${item.title}`), result, text(item.question), ''] };
+      }),
+    ];
+  });
   const notes = [
+    incompleteLine(review, markup),
+    notFollowedLine(review, markup),
     outcomeLine(review, markup),
     sinceList(review, markup),
     scopeNote(review, markup),
@@ -35,10 +46,10 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
     text(progressOf(review)),
   ];
   return markdownPage({
-    title: `Design review checklist: ${subjectOf(review)}`,
+    title: checklistTitle(review),
     byline: `${bylineOf(review, concludedEntries(review).length > 0 ? ageOf(review) : undefined)} ${review.statement}`,
     sections: withContent([
-      { id: 'items', title: '', blocks: [...notes, table(['Item', 'Result', 'Places'], rows), VERDICT_LEGEND] },
+      { id: 'items', title: '', blocks: [...notes, table(VERDICT_COLUMNS, rows), VERDICT_LEGEND] },
       { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },
       reviewerRiskSection(review, markup),
       ...recordedSections(review, markup),
@@ -46,10 +57,24 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
   });
 }
 
-/** Only a person can say that an item does not apply. */
-function resultOf({ id, verdict }: ItemReview, { answers = [] }: Review, markup: Markup): string {
-  const isAnswered = answers.some(({ item, status }) => item === id && status === 'applied');
-  return verdict === 'n/a' && !isAnswered ? 'not seen' : markup.verdict(verdict);
+/** In the words of a guideline's verdict. Only a person can say that an item does not apply. */
+function resultOf(item: ItemReview, guideline: Glance, { answers = [], systemRisks }: Review, { verdict }: Markup): string {
+  const isPractice = ({ risk }: Evidence): boolean => systemRisks.some(({ id, practice }) => id === risk && practice);
+  switch (item.verdict) {
+    case 'fail':
+      if (item.evidence.every((site) => site.verdict !== 'breaks' || isPractice(site))) return verdict('not seen', 'partial');
+      // A comment that names no owner is a question for the meeting, and no problem.
+      return guideline.verdict === 'fails' ? verdict('fails', 'fail') : verdict('to judge', 'review');
+    case 'partial':
+    case 'review':
+      return item.hotspots?.some(({ status }) => status === 'open') ? verdict('to judge', 'review') : 'unknown';
+    case 'accepted':
+      return verdict('accepted', 'accepted');
+    case 'pass':
+      return verdict('holds', 'pass');
+    case 'n/a':
+      return answers.some((answer) => answer.item === item.id && answer.status === 'applied') ? 'does not apply' : 'nothing to check';
+  }
 }
 
 /** Every failing place and open hotspot, under the id that `fallacies answer` takes, and what people recorded. */
@@ -70,7 +95,7 @@ function itemPlaces({ id, evidence, hotspots = [] }: ItemReview, { answers = [],
   const answer = answers.find(({ item, status }) => item === id && status === 'applied');
   return stacked(
     markup,
-    ...listed('breaks', 'Fails'),
+    ...listed('breaks', 'Places'),
     ...listed('accepted', 'Accepted or dismissed'),
     open.length > 0 && `Hotspots to judge: ${open.join(', ')}`,
     answer && text(`Answered ${answer.answer} by ${authorOf(answer)}`),

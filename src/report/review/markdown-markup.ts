@@ -9,11 +9,11 @@ import { citedLine } from './risks.ts';
 
 const SYMBOLS: Readonly<Record<ItemVerdict, string>> = {
   fail: '❌',
-  partial: '◐',
-  review: '❓',
+  partial: '⚠',
+  review: '☐',
   accepted: '☑',
   pass: '✅',
-  'n/a': '–',
+  'n/a': '',
 };
 
 /** Writes the parts of a review as GitHub-flavoured Markdown. */
@@ -39,11 +39,10 @@ export function markdownMarkup({ repository, ...risks }: Pick<Review, 'repositor
       const line = cited.note === undefined ? citedLine(cited) : undefined;
       return line === undefined ? '' : `: ${code(line)}`;
     },
-    toHeading: (content, id) => `[${content}](#${id})`,
     explanation: () => '',
     heading: (content) => `### ${content}`,
     ticket: (ticket) => link(text(ticket), ticketUrl(ticket)),
-    verdict: (verdict) => `${SYMBOLS[verdict]} ${verdict}`,
+    verdict: (label, tone) => `${SYMBOLS[tone]} ${text(label)}`.trim(),
     paragraph: (content) => content,
     fold,
     box: (blocks) => `> ${blocks.join('\n\n').replaceAll('\n', '\n> ')}`.replaceAll('> \n', '>\n'),

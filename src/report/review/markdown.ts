@@ -2,6 +2,8 @@ import type { CitedLines, Review } from '../../../checklist/index.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { text } from '../markdown-text.ts';
 import { checklistPage } from './checklist/page.ts';
+import { verdictTable } from './checklist/verdicts.ts';
+import { glancesOf } from './checklist/work.ts';
 import { hasConclusion } from './conclusion.ts';
 import { placeUrl, withShortLabels } from './links.ts';
 import { markdownMarkup, markdownPage } from './markdown-markup.ts';
@@ -15,7 +17,7 @@ export function toMarkdown(review: Review, { evidence = false, base = '', files 
   const write = (markup: Markup): Page =>
     hasConclusion(review) && !evidence
       ? meetingDocument(review, markup, chartOf)
-      : checklistPage(review, markup, mapBlocks(review, markup));
+      : checklistPage(review, markup, mapBlocks(review, markup), verdictTable(glancesOf(review), markup));
   // The addresses of the links stand at the end, so that the source stays readable.
   const urls = new Map<string, string>();
   function reference(label: string, place: CitedLines): string {

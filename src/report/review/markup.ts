@@ -66,8 +66,6 @@ export interface Markup {
   readonly badge: (label: string, tone: ItemVerdict) => string;
   /** Links to an element of the report, where the format can. */
   readonly link: (content: string, id: string) => string;
-  /** Like `link`, for a heading whose id is its `headingId`, which Markdown can link to as well. */
-  readonly toHeading: (content: string, id: string) => string;
   readonly place: (place: CitedLines) => string;
   /** Follows a place of a risk: its code, as far as the format shows any. */
   readonly source: (place: RiskPlace, risk: ReviewerRisk) => string;
@@ -77,7 +75,8 @@ export interface Markup {
   readonly explanation: (rule: string) => string;
   /** A link if the ticket is an HTTP or HTTPS address. */
   readonly ticket: (ticket: string) => string;
-  readonly verdict: (verdict: ItemVerdict) => string;
+  /** A verdict in words, with the sign or the colour of its tone. */
+  readonly verdict: (label: string, tone: ItemVerdict) => string;
   /** Within a section. */
   readonly heading: (content: string, id: string) => string;
   /** A block that is collapsed under a title of plain text. A terminal prints only the title. */
@@ -90,14 +89,6 @@ export interface Markup {
   readonly table: (head: readonly string[], rows: readonly Row[]) => string;
   /** A table of short cells that need no column titles to be understood. */
   readonly grid: (head: readonly string[], rows: readonly Row[]) => string;
-}
-
-/** The id that GitHub gives a heading. */
-export function headingId(title: string): string {
-  return title
-    .toLowerCase()
-    .replace(/[^\w -]/g, '')
-    .replaceAll(' ', '-');
 }
 
 /** The first items are `visible`, and the others folded. */

@@ -5,10 +5,6 @@ import type { Severity } from '../../../rules/shared/core/finding.ts';
 /** From worst to best. */
 export const SEVERITIES: readonly Severity[] = ['critical', 'high', 'medium', 'low'];
 
-export const VERDICT_LEGEND =
-  'Fail: at least one place fails. Partial: none fails, but some are unknown. Review: this tool cannot decide. ' +
-  'Accepted: the failure has an owner, a reason and an expiry date, or was dismissed. Pass: every checked place passes or is exempt. Not seen, or n/a: nothing was recognised to check.';
-
 export const PLATFORMS: Readonly<Record<NonNullable<Service['platform']>, string>> = {
   lambda: 'AWS Lambda',
   workers: 'Cloudflare Workers',

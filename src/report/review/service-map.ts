@@ -13,6 +13,12 @@ const MAX_LABEL = 48;
 
 type NodeKind = PeerKind | NonNullable<ServiceDependency['peerRole']>;
 
+/** What the map needs of a dependency. */
+type Arrow = Pick<ServiceDependency, 'service' | 'peer' | 'peerKind' | 'kind' | 'failsWith' | 'consumes' | 'publishes'> &
+  Partial<Pick<ServiceDependency, 'peerServer' | 'peerType' | 'peerRole' | 'peerProduct' | 'payments' | 'inferred'>> & {
+    readonly lacksTimeout: boolean;
+  };
+
 export interface MapNode {
   readonly id: string;
   readonly label: string;
@@ -35,7 +41,7 @@ export interface MapEdge {
   readonly inferred: boolean;
   /** What the peer is used for, in a reviewer's words. */
   readonly label?: string;
-  readonly dependencies: readonly ServiceDependency[];
+  readonly dependencies: readonly Arrow[];
 }
 
 export interface ServiceMap {
@@ -107,13 +113,23 @@ export function peersOfEdge({ peer, dependencies }: MapEdge): string {
 }
 
 /** The number of entry points that reach a dependency. */
-function blastRadius({ failsWith }: ServiceDependency): number {
+function blastRadius({ failsWith }: Arrow): number {
   return failsWith.reduce((sum, { entryPoints }) => sum + entryPoints.length, 0);
 }
 
-/** Code that was not traced to a service has no box and no arrow. Its peers keep their rows in the table. */
-function worthDrawing({ serviceDependencies, services }: Review): readonly ServiceDependency[] {
-  return serviceDependencies.filter(({ service, peer }) => isDrawn(service, services) && isDrawn(peer, services));
+/** The peers are the rows of the table, by its names. Code that was not traced to a service has no box and no arrow. */
+function worthDrawing({ serviceDependencies, pageDependencies, services }: Review): readonly Arrow[] {
+  const traced = serviceDependencies
+    .filter(({ peer, peerKind }) => peerKind === 'service' || pageDependencies.some(({ name }) => name === peer))
+    .map((one): Arrow => ({ ...one, lacksTimeout: one.timeouts.some(({ state }) => state === 'none') }));
+  const others = pageDependencies
+    .filter(({ name }) => !traced.some(({ peer }) => peer === name))
+    .flatMap(({ name: peer, users = [], awaitedBy: failsWith = [] }) =>
+      users.map(({ service, lacksTimeout = false }): Arrow => {
+        return { service, peer, peerKind: 'unknown', kind: 'sync', failsWith, consumes: [], publishes: [], lacksTimeout };
+      }),
+    );
+  return [...traced, ...others].filter(({ service, peer }) => isDrawn(service, services) && isDrawn(peer, services));
 }
 
 /** False for the name that collects the code of no service. */
@@ -122,7 +138,7 @@ export function isDrawn(name: string, services: readonly Service[]): boolean {
 }
 
 /** The heaviest first. */
-function membersOf(dependencies: readonly ServiceDependency[], declared: readonly Service[]): readonly Member[] {
+function membersOf(dependencies: readonly Arrow[], declared: readonly Service[]): readonly Member[] {
   const onServer = groupBy(dependencies, ({ peer, peerServer }) => peerServer ?? peer);
   const ends = dependencies.flatMap((dependency): Member[] => {
     const { service, peer, peerServer } = dependency;
@@ -141,7 +157,7 @@ function membersOf(dependencies: readonly ServiceDependency[], declared: readonl
 }
 
 /** `Redis with BullMQ (cache)` for the peers on one server. */
-function serverOf(dependencies: readonly [ServiceDependency, ...ServiceDependency[]]): Omit<Member, 'weight'> {
+function serverOf(dependencies: readonly [Arrow, ...Arrow[]]): Omit<Member, 'weight'> {
   const store = dependencies.find(({ peerType }) => peerType !== 'queue') ?? dependencies[0];
   const { peer, peerServer = peer, peerKind, peerType, peerRole } = store;
   const kind = peerRole ?? (peerType === undefined ? peerKind : DRAWN_AS[peerType]);
@@ -165,7 +181,7 @@ function nodesOf(members: readonly Member[], shown: readonly Member[], prefix: s
   });
 }
 
-function edgesOf(all: readonly ServiceDependency[], nodes: readonly MapNode[]): readonly MapEdge[] {
+function edgesOf(all: readonly Arrow[], nodes: readonly MapNode[]): readonly MapEdge[] {
   const nodeOf = new Map(nodes.flatMap((node) => node.names.map((name) => [name, node] as const)));
   const groups = groupBy(all, ({ service, peer }) => [nodeOf.get(service)?.id, nodeOf.get(peer)?.id].join());
   return [...groups.values()].flatMap((dependencies): MapEdge[] => {
@@ -178,7 +194,7 @@ function edgesOf(all: readonly ServiceDependency[], nodes: readonly MapNode[]): 
         peer,
         direction: directionOf(dependencies),
         async: dependencies.every(({ kind }) => kind !== 'sync'),
-        unbounded: dependencies.some(({ timeouts }) => timeouts.some(({ state }) => state === 'none')),
+        unbounded: dependencies.some(({ lacksTimeout }) => lacksTimeout),
         inferred: dependencies.every(({ inferred }) => inferred),
         dependencies,
       },
@@ -186,7 +202,7 @@ function edgesOf(all: readonly ServiceDependency[], nodes: readonly MapNode[]): 
   });
 }
 
-function directionOf(dependencies: readonly ServiceDependency[]): MapEdge['direction'] {
+function directionOf(dependencies: readonly Arrow[]): MapEdge['direction'] {
   if (dependencies.every(({ consumes }) => consumes.length === 0)) return 'out';
   const sends = dependencies.some(({ kind, publishes, consumes }) => kind === 'sync' || publishes.length > 0 || consumes.length === 0);
   return sends ? 'both' : 'in';

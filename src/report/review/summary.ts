@@ -5,6 +5,8 @@ import { visible } from '../../base/visible.ts';
 import { wrap } from '../wrap.ts';
 import { briefPage } from './checklist/brief.ts';
 import { checklistPage } from './checklist/page.ts';
+import { verdictLines } from './checklist/verdict-lines.ts';
+import { glancesOf } from './checklist/work.ts';
 import { hasConclusion } from './conclusion.ts';
 import { riskStates } from './labels.ts';
 import type { PageOptions } from './markup.ts';
@@ -32,7 +34,9 @@ export function toSummary(review: Review, { colours, width, evidence = false, br
   const draw = (map: ServiceMap): string => mapLines(map, palette, width).join('\n');
   const heading = (title: string): string => title && `${wrap(markup.strong(title), width)}\n`;
   const isMeeting = hasConclusion(review) && !evidence;
-  const page = isMeeting ? meetingDocument(review, markup, draw) : checklistPage(review, markup, [draw(serviceMap(review))]);
+  const page = isMeeting
+    ? meetingDocument(review, markup, draw)
+    : checklistPage(review, markup, [draw(serviceMap(review))], verdictLines(glancesOf(review), palette, width).join('\n'));
   const parts = page.sections.map(({ title, blocks }) => heading(title) + blocks.join('\n\n'));
   return `${heading(page.title)}${wrap(palette.dim(visible(page.byline)), width)}\n\n${parts.join('\n\n')}\n`;
 }

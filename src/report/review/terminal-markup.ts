@@ -79,8 +79,7 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
     isPlain: true,
     maxRows: 5,
     cross: palette.red('✗'),
-    toHeading: (content) => content,
-    verdict: visible,
+    verdict: (label, tone) => palette[COLOURS[tone]](visible(label)),
     fold: (title) => hang('  ', more(title)),
     // Every block is indented, so the bar takes the place of a space.
     box: (blocks) => blocks.join('\n').replace(/^ ?/gm, palette.dim('│')),

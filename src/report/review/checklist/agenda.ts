@@ -10,10 +10,10 @@ import type { Room } from './room.ts';
 /** A problem with more places lists them under its guideline, if it shares an entry. */
 const MAX_JOINED_PLACES = 5;
 
-/** The number of the entry that states a problem with all its places, or 0. */
-export function numberOn(agenda: readonly AgendaEntry[], problem: Problem): number {
+/** Whether an entry states the problem with all its places. */
+export function isOnAgenda(agenda: readonly AgendaEntry[], problem: Problem): boolean {
   const isIt = ({ kind, id }: AgendaEntry['also'][number]): boolean => kind === 'problem' && id === problem.id;
-  return agenda.findIndex((entry) => isIt(entry) || (problem.places.length <= MAX_JOINED_PLACES && entry.also.some(isIt))) + 1;
+  return agenda.some((entry) => isIt(entry) || (problem.places.length <= MAX_JOINED_PLACES && entry.also.some(isIt)));
 }
 
 export function agendaItems(agenda: readonly AgendaEntry[], review: Review, room: Room, markup: Markup): readonly ListItem[] {

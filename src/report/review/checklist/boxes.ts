@@ -10,7 +10,7 @@ import { capitalised } from '../phrases.ts';
 import { marks, prose, spaced, titleOf } from '../prose.ts';
 import { riskMarks } from '../risk-items.ts';
 import { finishedWork, NO_LONGER_FOUND } from './triage.ts';
-import { otherActions, progressCounts, workOf, workTitle } from './work.ts';
+import { hasProgress, otherActions, progressCounts, workOf, workTitle } from './work.ts';
 
 const RATINGS: readonly Rating[] = ['met', 'partly', 'not met'];
 const OUTCOMES: readonly MeetingVerdict[] = ['changes required', 'approved with conditions', 'approved'];
@@ -27,9 +27,7 @@ function signature(entry: Provenance, { text, muted }: Markup): string {
 type Rated = Pick<GuidelineReview, 'number' | 'rating'>;
 
 export function ratingLine(guideline: Rated, review: Review, markup: Markup): string {
-  const line = `Rating: ${boxes(RATINGS, guideline.rating?.rating)}`;
-  if (guideline.rating === undefined) return markup.isPlain ? '' : markup.muted(line);
-  return spaced(line, ratingRecord(guideline, review, markup));
+  return guideline.rating ? spaced('Rating:', boxes(RATINGS, guideline.rating.rating), ratingRecord(guideline, review, markup)) : '';
 }
 
 /** Who gave the rating, and why. */
@@ -48,10 +46,10 @@ export function ratingRecord({ number, rating }: Rated, review: Review, markup: 
   );
 }
 
-/** `Progress: 30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated, no outcome yet.` */
+/** `Progress: 30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated, no outcome yet.` Empty before any answer. */
 export function progressLine(review: Review, markup: Markup): string {
-  const { progress } = review;
-  const lead = markup.strong(progress.finished ? 'Review finished:' : 'Progress:');
+  if (!hasProgress(review)) return '';
+  const lead = markup.strong(review.progress.finished ? 'Review finished:' : 'Progress:');
   return spaced(lead, `${progressCounts(review)}, ${markup.text(outcomePhrase(review))}.`, sinceLine(review, markup));
 }
 

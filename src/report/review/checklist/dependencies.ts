@@ -3,31 +3,31 @@ import type { PageDependency, PageTable, Review } from '../../../../checklist/in
 import { count } from '../../markdown-text.ts';
 import type { Markup } from '../markup.ts';
 import { rowsWithNamedShown } from '../named-first.ts';
+import { capitalised } from '../phrases.ts';
 import { withCodeSpans } from '../prose.ts';
-import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../unknown-cell.ts';
-
-const HEAD = ['Dependency', 'Timeout', 'Retries', 'For example'];
+import { isShown, isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../unknown-cell.ts';
 
 export function dependencyBlocks(review: Review, visible: number, markup: Markup): readonly string[] {
   const pageDependencies = rowsWithNamedShown(review, visible);
   const { text, strong, muted, place, grid, fold, paragraph, isPlain } = markup;
   const cell = (row: PageDependency, name: 'timeout' | 'retries'): string =>
     isUnknown(row, name) ? muted(isPlain ? `${name} ${UNKNOWN_MARK}` : UNKNOWN_MARK) : text(row[name]);
-  const rows = pageDependencies.map((row) => ({
-    cells: [
-      text(row.name),
-      row.lacksTimeout ? strong(row.timeout) : cell(row, 'timeout'),
-      cell(row, 'retries') + (row.breaker ? text(`; ${row.breaker}`) : ''),
-      place(row.at),
-    ],
-  }));
+  const columns = (['timeout', 'retries'] as const).filter((name) => isShown(pageDependencies, name));
+  const head = ['Dependency', ...columns.map(capitalised), 'For example'];
+  const rows = pageDependencies.map((row) => {
+    const cells = {
+      timeout: row.lacksTimeout ? strong(row.timeout) : cell(row, 'timeout'),
+      retries: cell(row, 'retries') + (row.breaker ? text(`; ${row.breaker}`) : ''),
+    };
+    return { cells: [text(row.name), ...columns.map((name) => cells[name]), place(row.at)] };
+  });
   const rest = rows.slice(visible);
   // A terminal does not print the folded rows.
   const printed = isPlain ? pageDependencies.slice(0, visible) : pageDependencies;
-  const hasMark = printed.some((row) => isUnknown(row, 'timeout') || isUnknown(row, 'retries'));
+  const hasMark = printed.some((row) => columns.some((name) => isUnknown(row, name)));
   return [
-    grid(HEAD, rows.slice(0, visible)),
-    rest.length > 0 ? fold(`${rest.length} more`, grid(HEAD, rest)) : '',
+    grid(head, rows.slice(0, visible)),
+    rest.length > 0 ? fold(`${rest.length} more`, grid(head, rest)) : '',
     hasMark ? paragraph(muted(`${UNKNOWN_MARK} ${UNKNOWN_LEGEND}`)) : '',
   ];
 }

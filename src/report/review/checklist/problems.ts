@@ -24,11 +24,10 @@ export function extentOf({ risk, places }: Problem): string {
   return `(${risk.severity}, ${count(places.length, 'place')})`;
 }
 
-/** A problem under its guideline: a pointer to its `number` under "Start here", or else its worst place. */
-export function problemItem(problem: Problem, number: number, room: Room, markup: Markup): ListItem {
-  const { strong, link, cross } = markup;
+/** A problem under its guideline, with its worst place. */
+export function problemItem(problem: Problem, room: Room, markup: Markup): ListItem {
+  const { strong, cross } = markup;
   const { title, fixNumber, risk } = problem;
-  if (number > 0) return { content: spaced(cross, strong(`${title}.`), link(`See Start here, ${number}.`, `start-${number}`)) };
   const headline = spaced(cross, strong(title), `${extentOf(problem)}.`, recorded(problem, markup));
   const places = placeItems(problem, markup);
   if (fixNumber !== undefined || room.stated.includes(risk.severity)) return { content: headline, ...foldedAfter(places, 1) };

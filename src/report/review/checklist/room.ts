@@ -7,8 +7,6 @@ export const MAX_WORDS = 1700;
 export interface Room {
   /** Problems of these severities show their words and fix under their guideline. Others fold them. */
   readonly stated: readonly Severity[];
-  /** For each guideline. The checklist names them all. */
-  readonly problemsInSummary: number;
   readonly placesOfFix: number;
   readonly dependencies: number;
   /** The other places that a row links to. */
@@ -21,7 +19,6 @@ export interface Room {
 
 export const TIGHTEST: Room = {
   stated: [],
-  problemsInSummary: 1,
   placesOfFix: 1,
   dependencies: 3,
   otherPlaces: 0,
@@ -33,7 +30,6 @@ export const TIGHTEST: Room = {
 export const ROOMS: readonly Room[] = [
   {
     stated: ['critical', 'high', 'medium', 'low'],
-    problemsInSummary: Infinity,
     placesOfFix: 3,
     dependencies: 10,
     otherPlaces: 2,
@@ -42,14 +38,13 @@ export const ROOMS: readonly Room[] = [
   },
   {
     stated: ['critical', 'high'],
-    problemsInSummary: Infinity,
     placesOfFix: 3,
     dependencies: 8,
     otherPlaces: 1,
     places: 5,
     lesserPlaces: 5,
   },
-  { stated: ['critical'], problemsInSummary: Infinity, placesOfFix: 2, dependencies: 6, otherPlaces: 1, places: 5, lesserPlaces: 3 },
-  { stated: [], problemsInSummary: 2, placesOfFix: 1, dependencies: 5, otherPlaces: 1, places: 5, lesserPlaces: 2 },
+  { stated: ['critical'], placesOfFix: 2, dependencies: 6, otherPlaces: 1, places: 5, lesserPlaces: 3 },
+  { stated: [], placesOfFix: 1, dependencies: 5, otherPlaces: 1, places: 5, lesserPlaces: 2 },
   ...[5, 4, 3, 2].map((places) => ({ ...TIGHTEST, places })),
 ];

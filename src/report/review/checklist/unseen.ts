@@ -2,16 +2,17 @@
 import type { BlindSpot, Review, ServiceDependency } from '../../../../checklist/index.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { MANY_UNRESOLVED_IMPORTS } from '../../../base/unresolved-imports.ts';
+import { incompleteClause } from '../../check/incomplete.ts';
 import { count } from '../../markdown-text.ts';
 import { type Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
 import { spaced, withCodeSpans } from '../prose.ts';
 
 const MAX_NAMED = 4;
-const MAX_PACKAGES = 8;
+const MAX_LISTED = 8;
 const VISIBLE_GAPS = 2;
-export const LIMITS =
-  'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
+const READ_IT = 'Read that code yourself: the verdicts may lack what it does.';
+const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
 
 /** A gap in the project's own code reaches the top of the page at this size. */
 const MANY_FILES = 10;
@@ -77,8 +78,24 @@ function mainGaps(review: Review, { text, code }: Markup): readonly (readonly [s
   return [...groupBy(largestFirst, nameOf)].filter(([name]) => name !== '');
 }
 
-/** For the top of the page. What it names is not listed again at the end. Empty if there is nothing. */
-export function notFollowedLine(review: Review, markup: Markup): string {
+/** For the very top of every format. Empty if each file was checked in full. */
+export function incompleteLine({ looked: { notCheckedInFull: paths = [] } }: Review, { strong, code }: Markup): string {
+  if (paths.length === 0) return '';
+  const step = `Mend what the warnings name, or list it in the ${code('ignore')} setting.`;
+  return `${strong('Incomplete:')} ${incompleteClause({ paths })}: ${firstOf(paths.map(code), MAX_LISTED)}. ${step}`;
+}
+
+/** What the user can do about a gap. */
+function stepFor(spot: BlindSpot | undefined, { code }: Markup): string {
+  const command = `fallacies explain ${spot?.package ?? ''}`;
+  if (spot?.package !== undefined && spot.reason.endsWith(command)) return `Run ${code(command)} to describe its calls.`;
+  if (spot?.kind === 'unreached code') return `If a service runs them, list its entry file in the ${code('services')} setting.`;
+  if (spot?.kind === MANY_UNRESOLVED_IMPORTS) return `Generate the missing code, or map its imports with ${code('paths')} in a tsconfig.`;
+  return READ_IT;
+}
+
+/** For the top of the page: the gaps, of which it names `limit` of each kind, and a step for the largest. Empty if there is nothing. */
+export function notFollowedLine(review: Review, markup: Markup, limit: number = MAX_NAMED): string {
   const { text, strong } = markup;
   const lost = lostRoutes(review);
   const routes = lost.reduce((sum, spot) => sum + (spot.routes?.unfollowed ?? 0), 0);
@@ -87,14 +104,17 @@ export function notFollowedLine(review: Review, markup: Markup): string {
   const others = mainGaps(review, markup);
   const names = others.map(([name, [spot]]) => `${name} (${where(spot, markup)})`);
   const places = lost.map((spot) => where(spot, markup));
+  const largest = others[0]?.[1][0];
   const gaps = [
-    { size: routes, words: `${count(routes, 'route')} with no known handler (${firstOf(places, MAX_NAMED)})` },
-    { size: stores[0]?.calls ?? 0, words: `the way from the routes of ${firstOf(ways, MAX_NAMED, ', and of ')}` },
-    { size: Math.max(0, ...others.map(([, [{ files = 1 }]]) => files)), words: `calls through ${firstOf(names, MAX_NAMED)}` },
+    { size: routes, words: `${count(routes, 'route')} with no known handler (${firstOf(places, limit)})`, step: READ_IT },
+    { size: stores[0]?.calls ?? 0, words: `the way from the routes of ${firstOf(ways, limit, ', and of ')}`, step: READ_IT },
+    { size: largest ? (largest.files ?? 1) : 0, words: `calls through ${firstOf(names, limit)}`, step: stepFor(largest, markup) },
   ];
-  const largestFirst = gaps.filter(({ size }) => size > 0).toSorted((a, b) => b.size - a.size);
-  if (largestFirst.length === 0) return '';
-  return `${strong('Not followed:')} ${largestFirst.map(({ words }) => words).join('; ')}. The lists below may lack what runs through them.`;
+  const named = gaps
+    .filter(({ size }) => size > 0)
+    .toSorted((a, b) => b.size - a.size)
+    .slice(0, limit);
+  return named[0] ? `${strong('Not followed:')} ${named.map(({ words }) => words).join('; ')}. ${named[0].step}` : '';
 }
 
 export function unseenBlocks(review: Review, markup: Markup): readonly string[] {
@@ -137,7 +157,7 @@ export function unseenBlocks(review: Review, markup: Markup): readonly string[] 
         LIMITS,
         nothingFound !== undefined && 'No route or job was followed to a remote call.',
         packages.length > 0 &&
-          `Calls through ${count(packages.length, atTop.size > 0 ? 'more package' : 'package')} may be missed: ${firstOf(packages.map(code), MAX_PACKAGES)}.`,
+          `Calls through ${count(packages.length, atTop.size > 0 ? 'more package' : 'package')} may be missed: ${firstOf(packages.map(code), MAX_LISTED)}.`,
         foreign.length > 0 && text(`Services that were not read: ${firstOf(foreign, MAX_NAMED)}.`),
         variants.length > 0 && text(`Deployment files that were not judged: ${firstOf(variants, MAX_NAMED)}.`),
       ),

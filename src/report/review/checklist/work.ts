@@ -1,5 +1,6 @@
 /** The open work of a review, and what each guideline has of it. Every format prints from these. */
-import type { Action, AgendaEntry, OpenWork, RankedRisk, Review } from '../../../../checklist/index.ts';
+import { pageQuestions as QUESTIONS, standingOf } from '../../../../checklist/index.ts';
+import type { Action, AgendaEntry, OpenWork, RankedRisk, Review, Standing } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { hotspotsText, openHotspots, questionsText, ratedText, workText, type Tally } from '../html/page/tally.ts';
 import type { Markup } from '../markup.ts';
@@ -12,10 +13,11 @@ export interface Work extends OpenWork {
 }
 
 /** A guideline at a glance. */
-export interface Glance {
+export interface Glance extends Standing {
   readonly number: number;
   readonly title: string;
-  readonly work: readonly OpenWork[];
+  /** For the team. */
+  readonly question: string;
   readonly tally: Tally;
   /** Empty without a rating, or for a draft. */
   readonly rating: string;
@@ -58,6 +60,11 @@ export function totalOf(review: Review): Tally {
   );
 }
 
+/** Whether the team has answered a hotspot, rated a guideline or recorded an outcome. */
+export function hasProgress({ progress: { places, rated }, conclusion }: Review): boolean {
+  return places.settled + places.risk + rated > 0 || conclusion?.meeting !== undefined;
+}
+
 /** `30 hotspots to judge, 12 questions open, 4 of 10 guidelines rated`. A finished review has nothing more to ask. */
 export function progressCounts(review: Review): string {
   const total = totalOf(review);
@@ -69,7 +76,7 @@ export function progressCounts(review: Review): string {
 }
 
 /** `1 critical, 2 high` */
-export function severityCounts({ problems, risks }: Tally): string {
+function severityCounts({ problems, risks }: Tally): string {
   return countEach(SEVERITIES, [...problems, ...risks]);
 }
 
@@ -82,8 +89,10 @@ export function workSentence(review: Review): string {
   return nothingFound === undefined ? 'The rules found no problem in the calls that they followed.' : '';
 }
 
-export function glancesOf({ guidelines, openWork, pageQuestions }: Review): readonly Glance[] {
-  return guidelines.map(({ number, title, rating }) => {
+export function glancesOf(review: Review): readonly Glance[] {
+  const { guidelines, openWork, pageQuestions } = review;
+  return guidelines.map((judged) => {
+    const { number, title, rating } = judged;
     const work = openWork.filter((one) => one.guidelines.includes(number));
     const signed = rating?.proposed ? undefined : rating;
     const questions = pageQuestions
@@ -92,7 +101,9 @@ export function glancesOf({ guidelines, openWork, pageQuestions }: Review): read
     return {
       number,
       title,
-      work,
+      ...standingOf(judged, review),
+      // Each guideline has one question that is asked even without hotspots.
+      question: Object.values(QUESTIONS).find((asked) => asked.guideline === number && 'hint' in asked)?.question ?? '',
       tally: tallyOf(work, questions),
       rating: signed?.rating ?? '',
       conflicts: signed?.contradictedBy?.length ?? 0,

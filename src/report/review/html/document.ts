@@ -1,6 +1,6 @@
 import type { CitedLines, Review } from '../../../../checklist/index.ts';
+import { checklistTitle } from '../checklist/verdicts.ts';
 import { hasConclusion } from '../conclusion.ts';
-import { subjectOf } from '../heading.ts';
 import type { HtmlSources } from '../html.ts';
 import { placeUrl, withShortLabels } from '../links.ts';
 import type { PageOptions } from '../markup.ts';
@@ -33,7 +33,7 @@ export function htmlDocument(review: Review, sources: HtmlSources, { evidence = 
   const context = pageContext({ review, markup, code, form });
   const meeting = hasConclusion(review) && !evidence && meetingDocument(review, markup, mapSketch);
   return htmlFile({
-    title: meeting ? meeting.title : `Design review checklist: ${subjectOf(review)}`,
+    title: meeting ? meeting.title : checklistTitle(review),
     hasTwoViews: meeting !== false,
     bar: [
       meeting && h('a', { class: 'brand', href: '#document' }, 'Meeting document'),

@@ -3,6 +3,7 @@ import type { Decision, RankedRisk, ReviewerStatement } from '../../../../checkl
 import { cutAfterEmphasis } from '../../../base/reviewer-text.ts';
 import { teamDecision } from '../assignment.ts';
 import { changeCounts } from '../changes.ts';
+import { incompleteLine } from '../checklist/unseen.ts';
 import { tailOf } from '../conclusion.ts';
 import { hasNoOpenRisk, labelOf } from '../labels.ts';
 import type { ListItem, Markup } from '../markup.ts';
@@ -26,6 +27,7 @@ export function openingBlocks(plan: Plan, markup: Markup): readonly string[] {
   const progress = progressOf(review);
   const decisions = plan.decisions.filter((decision) => !hasNoOpenRisk(decision, review));
   return [
+    paragraph(incompleteLine(review, markup)),
     paragraph(outcomeLine(review, markup)),
     paragraph(scopeNote(review, markup)),
     paragraph(progress && spaced(strong('Progress.'), text(progress))),

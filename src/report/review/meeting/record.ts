@@ -1,6 +1,8 @@
 /** What the meeting fills in: the checklist and the decision record. What is recorded already replaces the blanks. */
 import type { Action, MeetingOutcome, MeetingVerdict } from '../../../../checklist/index.ts';
 import { actionTable, isAssigned } from '../actions.ts';
+import { verdictCell, verdictTable } from '../checklist/verdicts.ts';
+import { glancesOf } from '../checklist/work.ts';
 import { decidedCell, RATING_COLUMNS, ratingCells, tailOf } from '../conclusion.ts';
 import { hasNoOpenRisk, labelOf, labelsNaming, riskLabels } from '../labels.ts';
 import { filledTable, type Markup } from '../markup.ts';
@@ -15,10 +17,13 @@ const SIZES = 'Sizes are estimates: S is up to two days, M about a week, L more.
 
 export function checklistBlocks({ review, decisions }: Plan, markup: Markup): readonly string[] {
   const { text, strong, paragraph } = markup;
-  if (!review.guidelines.some(({ rating }) => rating)) return [];
-  const rows = review.guidelines.map(({ number, title, question = '', rating }) => {
+  const glances = glancesOf(review);
+  if (!review.guidelines.some(({ rating }) => rating)) return [verdictTable(glances, markup)];
+  const rows = glances.map((glance, index) => {
+    const { number, title, question } = glance;
+    const rating = review.guidelines[index]?.rating;
     const guideline = spaced(markup.bold(`${number}. ${text(title)}.`), text(question));
-    if (rating === undefined) return { cells: ['☐', guideline, 'Not rated'] };
+    if (rating === undefined) return { cells: ['☐', guideline, verdictCell(glance, markup), 'Not rated'] };
     const { risks = [] } = rating;
     const work = labelsNaming('D', decisions, risks) || labelsNaming('A', review.plannedActions, risks);
     const see = text([riskLabels(rating, review), work].filter(Boolean).join('; '));
@@ -28,6 +33,7 @@ export function checklistBlocks({ review, decisions }: Plan, markup: Markup): re
       cells: [
         rating.proposed || rating.stale || rating.closedSince ? '☐' : spaced('☑', text(rating.confirmedBy ?? '')),
         guideline,
+        verdictCell(glance, markup),
         verdict,
         ...cells.with(-1, spaced(cells.at(-1), see && `See ${see}.`)),
       ],
@@ -38,7 +44,7 @@ export function checklistBlocks({ review, decisions }: Plan, markup: Markup): re
     `${strong('Not met:')} there is none, or a main path does the opposite.`;
   const ratings = review.guidelines.map(({ rating }) => rating?.rating ?? 'not rated');
   const counts = `Guidelines: ${countEach(RATINGS, ratings).replace('partly', 'partly met')}.`;
-  return [paragraph(counts), paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Rating', ...RATING_COLUMNS], rows)];
+  return [paragraph(counts), paragraph(legend), filledTable(markup, ['Agreed', 'Guideline', 'Verdict', 'Rating', ...RATING_COLUMNS], rows)];
 }
 
 export function recordBlocks(plan: Plan, markup: Markup): readonly string[] {

@@ -4,18 +4,14 @@ import { badge } from '../html/components.ts';
 import { htmlFile, prosePage, sectionLinks } from '../html/frame.ts';
 import { h } from '../html/h.ts';
 import { htmlMarkup } from '../html/markup.ts';
-import { plainTile } from '../html/page/tiles.ts';
 import { markdownMarkup, markdownPage } from '../markdown-markup.ts';
 import { capitalised } from '../phrases.ts';
 import { risksIn } from './conclusions.ts';
 import { mergedPage } from './sections.ts';
-import { tileTable } from './services.ts';
 
 /** The merged page as GitHub-flavoured Markdown. */
 export function toMergedMarkdown(merged: MergedReview): string {
-  return markdownPage(
-    mergedPage(merged, (repository) => markdownMarkup({ repository, ...risksIn(merged, repository) }), tileTable, capitalised),
-  );
+  return markdownPage(mergedPage(merged, (repository) => markdownMarkup({ repository, ...risksIn(merged, repository) }), capitalised));
 }
 
 /** The merged page as one HTML file, with no script. */
@@ -28,7 +24,6 @@ export function toMergedHtml(merged: MergedReview): string {
   const page = mergedPage(
     merged,
     (repository) => htmlMarkup({ repository, ...risksIn(merged, repository) }, new Set(), code),
-    (glances) => h('div', { class: 'tiles' }, glances.map(plainTile)).html,
     (severity) => badge(capitalised(severity), severity).html,
   );
   const bar = [h('span', { class: 'brand' }, 'Design reviews'), h('span', { class: 'links' }, sectionLinks(page.sections))];

@@ -8,10 +8,10 @@ import { prose } from '../prose.ts';
 import { conclusionSections } from './conclusions.ts';
 import { POLICY_COLUMNS, policyCells } from './policy-cells.ts';
 import { dismissalSection, finishedSection, workSection, type DrawSeverity } from './risks.ts';
-import { serviceSection, type DrawTiles } from './services.ts';
+import { serviceSection } from './services.ts';
 import { MAX_SUBJECTS, subjectsCell, type MarkupFor } from './subjects.ts';
 
-export function mergedPage(merged: MergedReview, markupFor: MarkupFor, drawTiles: DrawTiles, drawSeverity: DrawSeverity): Page {
+export function mergedPage(merged: MergedReview, markupFor: MarkupFor, drawSeverity: DrawSeverity): Page {
   const { date, reports } = merged;
   const markup = markupFor({ name: '' });
   const repositories = new Set(reports.map(({ review }) => review.repository.name));
@@ -19,7 +19,7 @@ export function mergedPage(merged: MergedReview, markupFor: MarkupFor, drawTiles
     title: 'Merged design review',
     byline: `${date}, from ${count(reports.length, 'report')} of ${firstOf([...repositories], MAX_SUBJECTS)}.`,
     sections: withContent([
-      serviceSection(merged, markup, drawTiles),
+      serviceSection(merged, markup),
       workSection(merged, markupFor, drawSeverity),
       finishedSection(merged, markupFor),
       ...conclusionSections(merged, markupFor),

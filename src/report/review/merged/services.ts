@@ -1,18 +1,17 @@
-/** Each report's outcome, counts and tiles, as its own page shows them. */
+/** Each report's outcome, counts and verdicts, as its own page shows them. */
 import type { MergedReview } from '../../../../checklist/index.ts';
-import { glancesOf, severityCounts, totalOf, workSentence, type Glance } from '../checklist/work.ts';
-import { questionsText, ratedText, ratingText, tileText } from '../html/page/tally.ts';
+import { incompleteLine } from '../checklist/unseen.ts';
+import { verdictCell } from '../checklist/verdicts.ts';
+import { glancesOf, totalOf, workSentence, type Glance } from '../checklist/work.ts';
+import { questionsText, ratedText, ratingText } from '../html/page/tally.ts';
 import { filledTable, type Markup, type Section } from '../markup.ts';
 import { datedVerdict, sinceLine } from '../outcome.ts';
 import { capitalised } from '../phrases.ts';
 import { spaced } from '../prose.ts';
 
-/** A format's drawing of the ten tiles. */
-export type DrawTiles = (glances: readonly Glance[], markup: Markup) => string;
-
 const TONES = { approved: 'pass', 'approved with conditions': 'partial', 'changes required': 'fail' } as const;
 
-export function serviceSection({ reports }: MergedReview, markup: Markup, drawTiles: DrawTiles): Section {
+export function serviceSection({ reports }: MergedReview, markup: Markup): Section {
   const { text, strong, badge, heading, paragraph } = markup;
   const blocks = reports.flatMap(({ label, review, meeting, progress }, index) => {
     const hasOwnRatings = !review.lacks?.includes('recordScope');
@@ -25,14 +24,19 @@ export function serviceSection({ reports }: MergedReview, markup: Markup, drawTi
       progress.finished && 'The review is finished.',
       meeting?.since && sinceLine(review, markup),
     );
-    return [heading(text(label), `service-${index + 1}`), paragraph(standing), drawTiles(glances, markup)];
+    return [
+      heading(text(label), `service-${index + 1}`),
+      paragraph(incompleteLine(review, markup)),
+      paragraph(standing),
+      verdictRows(glances, markup),
+    ];
   });
   return { id: 'by-service', title: 'Services', blocks };
 }
 
-export function tileTable(glances: readonly Glance[], markup: Markup): string {
-  const rows = glances.map(({ number, title, tally, rating, conflicts }) => ({
-    cells: [`${number}. ${markup.text(title)}`, tileText(tally), severityCounts(tally), ratingText(rating, conflicts)],
+function verdictRows(glances: readonly Glance[], markup: Markup): string {
+  const rows = glances.map((glance) => ({
+    cells: [`${glance.number}. ${markup.text(glance.title)}`, verdictCell(glance, markup), ratingText(glance.rating, glance.conflicts)],
   }));
-  return filledTable(markup, ['Guideline', 'Open', 'Severity', 'Rating'], rows);
+  return filledTable(markup, ['Guideline', 'Verdict', 'Rating'], rows);
 }

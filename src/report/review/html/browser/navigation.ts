@@ -1,5 +1,5 @@
 /** Moving through the page: links into folds, "Next place", the bar's current section, and folds in print. */
-import { all, unfold } from './dom.ts';
+import { all, create, unfold } from './dom.ts';
 
 const UNANSWERED = '.place:is([data-state=open], [data-state=waiting])';
 
@@ -9,6 +9,11 @@ function makeCurrent(place: Element): void {
   current?.classList.remove('current');
   current = place;
   place.classList.add('current');
+  // The bar's button is many presses of the Tab key away.
+  if (place.querySelector('.onward') === null)
+    place.append(
+      create('button', { type: 'button', className: 'onward as-link live', onclick: () => nextPlace(place) }, 'Go to the next one'),
+    );
 }
 
 function reveal(target: HTMLElement | null | undefined): void {
@@ -19,9 +24,9 @@ function reveal(target: HTMLElement | null | undefined): void {
   target.scrollIntoView();
 }
 
-function nextPlace(): void {
+function nextPlace(from: Element | undefined): void {
   const open = all(UNANSWERED);
-  const next = open.find((place) => current && current.compareDocumentPosition(place) & Node.DOCUMENT_POSITION_FOLLOWING);
+  const next = open.find((place) => from && from.compareDocumentPosition(place) & Node.DOCUMENT_POSITION_FOLLOWING);
   const target = next ?? open[0] ?? document.getElementById('decision');
   reveal(target);
   target?.querySelector('input')?.focus({ preventScroll: true });
@@ -38,7 +43,7 @@ function followSections(): void {
 
 /** For browsers in which the style sheet cannot open a fold. */
 function unfoldForPrint(): void {
-  const closed = all('.question .more:not([open]), .problem .more:not([open])');
+  const closed = all('.question .more:not([open]), .problem .more:not([open]), #reviewer-risks > .fold:not([open])');
   const setOpen = (isOpen: boolean): void => closed.forEach((fold) => fold.toggleAttribute('open', isOpen));
   setOpen(true);
   addEventListener('afterprint', () => setOpen(false), { once: true });
@@ -52,10 +57,10 @@ export function setUpNavigation(): void {
   document.addEventListener('click', ({ target }) => {
     if (!(target instanceof Element)) return;
     const place = target.closest('.place');
-    if (place) makeCurrent(place);
+    if (place && !target.matches('.onward')) makeCurrent(place);
     reveal(targetOf(target.closest('a[href^="#"]')?.getAttribute('href')));
   });
-  document.getElementById('next')?.addEventListener('click', nextPlace);
+  document.getElementById('next')?.addEventListener('click', () => nextPlace(current));
   addEventListener('beforeprint', unfoldForPrint);
   followSections();
   reveal(targetOf(location.hash));

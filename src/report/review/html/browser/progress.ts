@@ -1,16 +1,18 @@
-/** Keeps the bar, the counts and the tiles in step with the states that the form sets. */
+/** Keeps the bar, the counts and the verdicts in step with the states that the form sets. */
+import { guidelineVerdict, VERDICT_TONES } from '../../../../base/guideline-verdict.ts';
 import {
   conflictsWith,
   conflictText,
   hotspotsText,
   leftOutText,
   meterText,
+  openHotspots,
+  openText,
   questionsText,
   ratedText,
   ratingText,
   severityText,
-  tileText,
-  tileTone,
+  toneOf,
   workText,
   type Tally,
 } from '../page/tally.ts';
@@ -45,6 +47,22 @@ function tallyOf(actions: readonly HTMLElement[], asked: readonly Chapter[], dis
   return { problems: severities('problem'), risks: severities('risk'), questions: questions.map(statesOf), dismissed };
 }
 
+/** Gives the verdict's tone. The recorded reason stays, after what the answers on this page have changed. */
+function showVerdict(number: string, tally: Tally, actions: readonly HTMLElement[]): string {
+  const recorded = document.getElementById(`row-${number}`)?.dataset ?? {};
+  const now = guidelineVerdict({
+    hasFault: actions.some(({ dataset }) => (dataset.fails ?? dataset.guideline)?.split(' ').includes(number)),
+    lacksSafeguard: recorded.lacksSafeguard !== undefined,
+    hasWorkToJudge: openHotspots(tally) + tally.risks.length > 0,
+    isProven: recorded.verdict === 'holds',
+  });
+  const isChanged = now !== recorded.verdict || openText(tally) !== recorded.open;
+  show(`verdict-${number}`, capitalised(now));
+  show(`tally-${number}`, isChanged ? `With your answers: ${openText(tally)}.` : '');
+  document.getElementById(`verdict-${number}`)?.setAttribute('data-tone', VERDICT_TONES[now]);
+  return VERDICT_TONES[now];
+}
+
 function showChapter(chapter: Chapter, actions: readonly HTMLElement[]): void {
   const { section, number, links } = chapter;
   const tally = tallyOf(
@@ -56,8 +74,8 @@ function showChapter(chapter: Chapter, actions: readonly HTMLElement[]): void {
   // A recorded rating states its own conflict.
   const isStated = rating !== '' && edited === undefined && section.dataset.contradicted !== undefined;
   const conflicts = isStated ? Number(section.dataset.contradicted) : conflictsWith(rating, tally);
-  for (const link of links) link.dataset.tone = tileTone(rating, conflicts, tally);
-  show(`tally-${number}`, tileText(tally));
+  const tone = showVerdict(number, tally, actions);
+  for (const link of links) link.dataset.tone = toneOf(rating, conflicts, tone);
   show(`rated-${number}`, ratingText(rating, conflicts));
   show(`conflict-${number}`, isStated ? '' : conflictText(conflicts));
 }

@@ -1,5 +1,5 @@
 /** The action table: the open work in its order, and then whatever else is assigned. */
-import type { Action, Review } from '../../../../../checklist/index.ts';
+import { guidelinesFailedBy, type Action, type Review } from '../../../../../checklist/index.ts';
 import { finishedWork, NO_LONGER_FOUND } from '../../checklist/triage.ts';
 import { otherActions, workOf } from '../../checklist/work.ts';
 import type { Markup } from '../../markup.ts';
@@ -15,6 +15,7 @@ interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' |
   readonly title: Child;
   readonly remark?: Child;
   readonly guidelines?: readonly number[];
+  readonly fails?: readonly number[];
   /** The key of the field that can dismiss or correct it. */
   readonly follows?: string;
   readonly isFinished?: boolean;
@@ -32,8 +33,9 @@ export function actionsTable(review: Review, fields: Fields, markup: Markup): Ht
 }
 
 function rowsOf(review: Review, markup: Markup): readonly Row[] {
-  const work = workOf(review).map(({ risk, kind, title, at, guidelines }): Row => {
-    const row = { ...risk, kind, what: title, at, guidelines };
+  const work = workOf(review).map((open): Row => {
+    const { risk, kind, title, at, guidelines } = open;
+    const row = { ...risk, kind, what: title, at, guidelines, fails: guidelinesFailedBy(open, review) };
     if (!isFromReviewer(risk))
       return { ...row, title: h('a', { href: `#${riskAnchor(risk)}` }, title), follows: `dismiss dismiss:${risk.id}` };
     const follows = `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`;
@@ -60,7 +62,13 @@ function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Ht
   const isOverdue = review.actions?.some((action) => action.id === id && action.overdue);
   return h(
     'tr',
-    { 'data-kind': kind, 'data-guideline': row.guidelines?.join(' '), 'data-severity': severity, 'data-follows': row.follows },
+    {
+      'data-kind': kind,
+      'data-guideline': row.guidelines?.join(' '),
+      'data-fails': row.fails?.join(' '),
+      'data-severity': severity,
+      'data-follows': row.follows,
+    },
     h('td', {}, severity && h('span', { class: 'badge', 'data-tone': severity }, capitalised(severity))),
     h('td', {}, h('span', { class: 'action' }, row.title), ' ', row.remark, at.path !== '.' && h('small', {}, trusted(markup.place(at)))),
     h('td', {}, slot('owner'), ticket && trusted(markup.ticket(ticket))),

@@ -32,6 +32,8 @@ export interface Field {
   readonly raisedAt?: readonly string[];
   /** Of a place: the key of the recorded risk that covers it. */
   readonly risk?: string | undefined;
+  /** Of a dismissal: the id of the problem that is open again without it. */
+  readonly problem?: string;
 }
 
 export interface Recorded {

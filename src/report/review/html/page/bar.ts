@@ -3,7 +3,7 @@ import { glancesOf } from '../../checklist/work.ts';
 import { h, type Child } from '../h.ts';
 import type { PageContext } from './context.ts';
 import { meterText } from './tally.ts';
-import { chapterLink } from './tiles.ts';
+import { chapterLink } from './verdicts.ts';
 
 export function pageLinks({ review }: PageContext): Child {
   const steps = glancesOf(review).map((glance) => {

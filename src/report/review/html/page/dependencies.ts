@@ -7,7 +7,7 @@ import { filledTable } from '../../markup.ts';
 import { rowsWithNamedShown } from '../../named-first.ts';
 import { firstOf, PLATFORMS } from '../../phrases.ts';
 import { isDrawn } from '../../service-map.ts';
-import { isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK } from '../../unknown-cell.ts';
+import { isShown, isUnknown, UNKNOWN_LEGEND, UNKNOWN_MARK, type DependencyCell } from '../../unknown-cell.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import { arrowPath } from './arrow.ts';
 import type { PageContext } from './context.ts';
@@ -16,7 +16,7 @@ import { firstRows, sectionHead } from './parts.ts';
 const ROWS_PER_FIGURE = 12;
 const MAX_CALLERS = 8;
 const MAX_ENTRY_POINTS = 60;
-const COLUMNS = ['Depends on', 'Timeout', 'Retries', 'Awaited by'];
+const TITLES: Readonly<Record<DependencyCell, string>> = { timeout: 'Timeout', retries: 'Retries', awaitedBy: 'Awaited by' };
 const STYLES = [
   ['async', 'message'],
   ['inferred', 'inferred from a name'],
@@ -25,6 +25,10 @@ const STYLES = [
 
 /** A box on the left: one service, or those that did not fit. */
 type Caller = readonly string[];
+
+function columnsOf({ review }: PageContext): readonly DependencyCell[] {
+  return (['timeout', 'retries', 'awaitedBy'] as const).filter((cell) => isShown(review.pageDependencies, cell));
+}
 
 export function dependencySection(context: PageContext): Html {
   const { review, markup } = context;
@@ -41,7 +45,10 @@ export function dependencySection(context: PageContext): Html {
   return h(
     'section',
     { id: 'services' },
-    sectionHead('Dependencies', [users.length > 0 && legend, rows.some(({ unknownCells }) => unknownCells) && mark]),
+    sectionHead('Dependencies', [
+      users.length > 0 && legend,
+      columnsOf(context).some((cell) => rows.some((row) => isUnknown(row, cell))) && mark,
+    ]),
     rows.length > 0
       ? h('div', { class: 'card' }, firstRows(figures, 1, `${rows.length - ROWS_PER_FIGURE} more`))
       : h('p', { class: 'card pointer' }, 'No dependency was recognised.'),
@@ -85,6 +92,7 @@ function figure(given: readonly PageDependency[], context: PageContext): Html {
       return [...styles].map((style) => h('path', { class: style, 'data-from': from, 'data-to': to, d }));
     }),
   );
+  const titles = ['Depends on', ...columnsOf(context).map((cell) => TITLES[cell])];
   const boxes = callers.map((caller, index) => h('div', { 'data-from': index }, callerText(caller, context.review.services)));
   return h(
     'div',
@@ -94,7 +102,7 @@ function figure(given: readonly PageDependency[], context: PageContext): Html {
     h(
       'div',
       { role: 'table', 'aria-label': 'Dependencies' },
-      h('div', { role: 'row', class: 'columns' }, ...COLUMNS.map((title) => h('span', { role: 'columnheader' }, title))),
+      h('div', { role: 'row', class: 'columns' }, ...titles.map((title) => h('span', { role: 'columnheader' }, title))),
       h('div', { role: 'rowgroup' }, ...rows.map((row, index) => tableRow(row, index, context))),
     ),
   );
@@ -123,24 +131,21 @@ function tableRow(row: PageDependency, index: number, context: PageContext): Htm
       : users.length > 0 && h('small', {}, 'Not traced to a service');
   const awaitedBy = row.awaitedByText ?? 'no route or job seen to wait';
   const cell = (...content: readonly Child[]): Html => h('div', { role: 'cell' }, content);
+  const waiting = entryPoints.length > 0 && [
+    h('summary', {}, row.awaitedByText ?? count(entryPoints.length, 'entry point')),
+    h('ul', { class: 'card', tabindex: 0 }, listed, rest),
+  ];
+  const noneWaiting = isUnknown(row, 'awaitedBy') ? unknownMark(`waiting entry points unknown: ${awaitedBy}`) : h('small', {}, awaitedBy);
+  const cells: Record<DependencyCell, Child> = {
+    timeout: lacksTimeout ? h('strong', { class: 'cross' }, timeout) : isUnknown(row, 'timeout') ? unknownMark(timeout) : timeout,
+    retries: [isUnknown(row, 'retries') ? unknownMark(retries) : retries, row.breaker && `; ${row.breaker}`],
+    awaitedBy: waiting ? h('details', { name: 'reach' }, waiting) : noneWaiting,
+  };
   return h(
     'div',
     { role: 'row', class: 'peer', 'data-to': drawn.length > 0 && index },
     cell(h('strong', {}, name), trusted(context.markup.place(at)), usedBy),
-    cell(lacksTimeout ? h('strong', { class: 'cross' }, timeout) : isUnknown(row, 'timeout') ? unknownMark(timeout) : timeout),
-    cell(isUnknown(row, 'retries') ? unknownMark(retries) : retries, row.breaker && `; ${row.breaker}`),
-    cell(
-      entryPoints.length > 0
-        ? h(
-            'details',
-            { name: 'reach' },
-            h('summary', {}, row.awaitedByText ?? count(entryPoints.length, 'entry point')),
-            h('ul', { class: 'card', tabindex: 0 }, listed, rest),
-          )
-        : isUnknown(row, 'awaitedBy')
-          ? unknownMark(`waiting entry points unknown: ${awaitedBy}`)
-          : h('small', {}, awaitedBy),
-    ),
+    columnsOf(context).map((column) => cell(cells[column])),
   );
 }
 

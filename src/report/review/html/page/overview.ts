@@ -1,13 +1,14 @@
-/** The first screen: the counts, the tiles and the list to start with. */
+/** The first screen: the counts, the ten verdicts and the list to start with. */
 import type { AgendaEntry, ReviewerRisk } from '../../../../../checklist/index.ts';
 import { count } from '../../../markdown-text.ts';
 import { changeCounts } from '../../changes.ts';
 import { recordedLine } from '../../checklist/agenda.ts';
 import { bylineOf } from '../../checklist/page.ts';
-import { notFollowedLine } from '../../checklist/unseen.ts';
+import { incompleteLine, notFollowedLine } from '../../checklist/unseen.ts';
+import { checklistTitle, VERDICT_LEGEND } from '../../checklist/verdicts.ts';
 import { glancesOf, totalOf, workFor } from '../../checklist/work.ts';
 import { hasConclusion } from '../../conclusion.ts';
-import { subjectOf, verdictNotes } from '../../heading.ts';
+import { verdictNotes } from '../../heading.ts';
 import type { Markup } from '../../markup.ts';
 import { outcomeLine, signedOutcome } from '../../outcome.ts';
 import { capitalised, placeLabel, SEVERITIES } from '../../phrases.ts';
@@ -23,9 +24,7 @@ import type { PageContext } from './context.ts';
 import { newsSection } from './news.ts';
 import { placeBadge, sectionHead } from './parts.ts';
 import { hotspotsText, questionsText, ratedText, severityText, workText } from './tally.ts';
-import { tile, tileLegend } from './tiles.ts';
-
-const NO_PROOF = 'Nothing here proves that a guideline is met.';
+import { verdictTable } from './verdicts.ts';
 
 export function overview(context: PageContext): Html {
   const { review, form } = context;
@@ -33,20 +32,19 @@ export function overview(context: PageContext): Html {
   return h(
     'section',
     { id: 'opening' },
-    titleBlock(subjectOf(review), bylineOf(review), counts(context)),
+    titleBlock(checklistTitle(review), bylineOf(review), counts(context)),
     notices(context),
     form.notices(),
+    verdictTable(glancesOf(review)),
+    h('p', { class: 'muted' }, VERDICT_LEGEND),
     newsSection(context),
-    h('div', { id: 'summary', class: 'tiles' }, glancesOf(review).map(tile)),
-    tileLegend(),
-    agenda.length > 0
-      ? h(
-          'section',
-          { id: 'start' },
-          sectionHead('Start here', `Then go through the ten guidelines. A hotspot is code for you to judge. ${NO_PROOF}`),
-          h('ol', { class: 'card agenda' }, agenda),
-        )
-      : h('p', { class: 'head muted' }, NO_PROOF),
+    agenda.length > 0 &&
+      h(
+        'section',
+        { id: 'start' },
+        sectionHead('Start here', 'Then go through the ten guidelines.'),
+        h('ol', { class: 'card agenda' }, agenda),
+      ),
   );
 }
 
@@ -96,6 +94,7 @@ function notices({ review, markup }: PageContext): Child {
     scopeNote(review, markup),
   );
   return [
+    notice('fail', incompleteLine(review, markup)),
     notice('medium', nothingFound && markup.strong(nothingFound)),
     notice('medium', notFollowedLine(review, markup)),
     notice('review', recorded),

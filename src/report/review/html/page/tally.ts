@@ -10,31 +10,24 @@ export interface Tally {
   readonly dismissed: number;
 }
 
-const BY_HARM = ['critical', 'high', 'medium', 'low'];
-
 const counted = (total: number, noun: string): string => `${total} ${noun}${total === 1 ? '' : 's'}`;
 
 const isOpen = (state: string): boolean => state !== 'settled' && state !== 'risk';
 
-export function openQuestions({ questions }: Tally): number {
+function openQuestions({ questions }: Tally): number {
   return questions.filter((states) => states.length === 0 || states.some(isOpen)).length;
 }
 
-function toneOf(tally: Tally): string {
-  const worst = BY_HARM.find((severity) => tally.problems.includes(severity) || tally.risks.includes(severity));
-  return worst ?? (tally.questions.flat().some(isOpen) ? 'review' : 'none');
-}
-
-export function tileText(tally: Tally): string {
-  const { problems, risks, questions, dismissed } = tally;
+/** `1 problem, 3 hotspots` */
+export function openText(tally: Tally): string {
+  const { problems, risks, dismissed } = tally;
   const parts = [
     problems.length > 0 && counted(problems.length, 'problem'),
     dismissed > 0 && `${dismissed} dismissed`,
     risks.length > 0 && counted(risks.length, 'risk'),
     openHotspots(tally) > 0 && counted(openHotspots(tally), 'hotspot'),
-    openHotspots(tally) === 0 && openQuestions(tally) > 0 && counted(openQuestions(tally), 'question'),
   ];
-  return parts.filter(Boolean).join(' · ') || (questions.length > 0 ? 'All answered' : 'Nothing seen either way');
+  return parts.filter(Boolean).join(', ') || 'nothing open';
 }
 
 export function questionsText(tally: Tally): string {
@@ -93,7 +86,7 @@ export function ratingText(rating: string, conflicts: number): string {
   return rating.charAt(0).toUpperCase() + rating.slice(1) + (conflicts > 0 ? `, but ${conflicts} serious open` : '');
 }
 
-/** That of a guideline's rating, or else of the worst that is open under it. */
-export function tileTone(rating: string, conflicts: number, tally: Tally): string {
-  return conflicts > 0 ? 'fail' : rating || toneOf(tally);
+/** That of a guideline's rating, or else of its verdict. */
+export function toneOf(rating: string, conflicts: number, ofVerdict: string): string {
+  return conflicts > 0 ? 'fail' : rating || ofVerdict;
 }

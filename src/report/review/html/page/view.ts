@@ -25,7 +25,7 @@ import { questionCard } from './question.ts';
 const HAND_OUT =
   "This hand-out leaves out the code, the guidelines' tables and notes, the rules, and the hotspots that a question counts as not printed. The HTML page has them.";
 const MINUTES =
-  'These minutes leave out "Start here", the dependencies, the open hotspots and questions, the code, the guidelines\' tables and notes, and the rules. The HTML page has them.';
+  'These minutes leave out "Start here", the dependencies, the places and fixes of open problems, the open hotspots and questions, the code, the guidelines\' tables and notes, and the rules. The HTML page has them.';
 
 /** `explanations` has the markup for each rule. */
 export function checklistView(context: PageContext, explanations: ReadonlyMap<string, string>): Html {

@@ -1,4 +1,4 @@
-/** Keeps the action table in step with the answers: a new or reopened risk joins it, and what is dismissed leaves it. */
+/** Keeps the action table in step with the answers: a new risk and whatever is reopened join it, and what is dismissed leaves it. */
 import type { Values } from '../../form/model.ts';
 import { all, create } from '../dom.ts';
 import { valuesOf } from './answers.ts';
@@ -11,6 +11,8 @@ import { capitalised, isSame, plain, SEVERITIES, textOf } from './values.ts';
 import { fill, withData } from './widgets.ts';
 
 interface NewRisk {
+  /** The id of a problem whose dismissal is taken back. */
+  readonly problem?: string;
   readonly values: Values;
   readonly guideline: number | undefined;
   readonly where: readonly string[];
@@ -25,6 +27,11 @@ function newRisks(): ReadonlyMap<string, NewRisk> {
   const risks = new Map<string, NewRisk>();
   for (const [key, edit] of edits) {
     const [field, group, values] = [fields.get(key), groupOf.get(key), completed(edit)];
+    if (field?.problem !== undefined && values.choice === 'reopen') {
+      const { problem, text: title, severity, guideline } = field;
+      if (![...risks.values()].some((one) => one.problem === problem))
+        risks.set(key, { problem, values: { title, severity }, guideline, where: [] });
+    }
     const opens = values.choice === (edit.kind === 'closure' ? 'reopen' : 'risk');
     if (!field || !opens || prefilled(key).choice === 'risk' || !textOf(values, 'title')) continue;
     const holder = group !== undefined && isSame('place', valuesOf(group), edit.values) ? group : key;
@@ -34,7 +41,7 @@ function newRisks(): ReadonlyMap<string, NewRisk> {
   return risks;
 }
 
-function addRow(body: HTMLElement, key: string, { guideline }: NewRisk): HTMLElement {
+function addRow(body: HTMLElement, key: string, { guideline, problem }: NewRisk): HTMLElement {
   const row = create(
     'tr',
     {},
@@ -42,7 +49,7 @@ function addRow(body: HTMLElement, key: string, { guideline }: NewRisk): HTMLEle
     create('td', {}, create('span', { className: 'action' }), create('small', {})),
     ...['owner', 'due'].map((only) => create('td', {}, withData(create('div', {}), { inputs: key, only }))),
   );
-  body.append(withData(row, { kind: 'risk', guideline: String(guideline) }));
+  body.append(withData(row, { kind: problem === undefined ? 'risk' : 'problem', guideline: String(guideline) }));
   newRows.set(key, row);
   findSlots(row);
   showField(key);

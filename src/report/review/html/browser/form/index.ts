@@ -83,6 +83,10 @@ export function setUpForm(): void {
   addEventListener('change', onTick);
   addEventListener('input', onType);
   addEventListener('click', onClick);
+  // A box looks like a button, so it takes a button's keys.
+  addEventListener('keydown', (event) => {
+    if (event.key === 'Enter' && !event.repeat) closest(event, '.choice input')?.click();
+  });
   // Part of a date causes no input event.
   addEventListener('keyup', (event) => {
     if (closest(event, '[type=date]')) onType(event);

@@ -1,0 +1,96 @@
+/** The verdict on each guideline, with its reason. It reads only the review, so it also serves stored reports. */
+import { guidelineVerdict } from '../../src/base/guideline-verdict.ts';
+import { parseReviewerText } from '../../src/base/reviewer-text.ts';
+import { count } from '../checks/evidence.ts';
+import type { RiskId } from '../guidelines/risk-kinds.ts';
+import { lineKey } from '../model/place.ts';
+import type { Evidence, GuidelineReview, OpenWork, Review, Standing } from '../model/review.ts';
+import { guidelineOfProblem } from '../sections/contradictions.ts';
+
+const MAX_NAMED = 2;
+
+/** What was looked for, by the kind of risk that is a missing practice. */
+const SAFEGUARDS: Readonly<Partial<Record<string, string>>> = {
+  'no-breaker': 'a circuit breaker',
+  'no-retry-budget': 'a retry budget',
+  'hand-made-lock': 'a library behind each lock',
+  'scattered-policy': 'one policy for timeouts and retries',
+  'no-health-check': 'a health check',
+  'no-drain': 'a shutdown handler',
+  capacity: 'enough replicas and limits',
+  'no-decision-record': 'recent decision records',
+} satisfies Partial<Record<RiskId, string>>;
+
+export function standingOf(guideline: GuidelineReview, review: Review): Standing {
+  const { number } = guideline;
+  const isOwn = (work: OpenWork): boolean => work.guidelines.includes(number);
+  const faults = review.openWork
+    .filter((work) => guidelinesFailedBy(work, review).includes(number))
+    .sort((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
+  const notSeen = safeguardsNotSeen(number, review);
+  const asked = review.pageQuestions.filter((question) => question.guideline === number);
+  const hotspots = asked.flatMap(({ places }) => places).filter(({ state }) => state === 'open').length;
+  const drafts = review.openWork.filter((work) => isOwn(work) && !faults.includes(work)).length;
+  const verdict = guidelineVerdict({
+    hasFault: faults.length > 0,
+    lacksSafeguard: notSeen.length > 0,
+    hasWorkToJudge: hotspots + drafts > 0,
+    isProven: guideline.verdict === 'pass',
+  });
+  const draftText = drafts > 0 ? [count(drafts, 'draft risk')] : [];
+  const toJudge = [...(hotspots > 0 ? [count(hotspots, 'hotspot')] : []), ...draftText].join(', ');
+  const alsoToJudge = toJudge && `. To judge: ${toJudge}`;
+  const alsoNotSeen = notSeen.length > 0 ? `. Not seen: ${notSeen.join(', ')}` : '';
+  const reasons = {
+    fails: () => firstFew(faults.map((work) => faultText(work, number))) + alsoNotSeen + alsoToJudge,
+    'not seen': () => notSeen.join(', ') + alsoToJudge,
+    'to judge': () => [...asked.flatMap(({ summary }) => summary ?? []), ...draftText].join('; ') || toJudge,
+    holds: () => 'each of its items passes or does not apply',
+    'not decided': () => whyUndecided(guideline, review),
+  };
+  return { verdict, reason: reasons[verdict](), ...(notSeen.length > 0 && { notSeen }) };
+}
+
+/** A problem is listed under one guideline, but fails that of each of its items. A draft fails none. */
+export function guidelinesFailedBy({ kind, id, guidelines }: OpenWork, { systemRisks, reviewerRisks = [] }: Review): readonly number[] {
+  if (kind === 'risk' && reviewerRisks.some((risk) => risk.id === id && risk.proposed)) return [];
+  const problems = systemRisks.filter((risk) => !risk.practice && (kind === 'problem' ? risk.id === id : risk.coveredBy?.includes(id)));
+  return [...new Set([...guidelines, ...problems.flatMap(({ items }) => items.map((item) => Number.parseInt(item, 10)))])];
+}
+
+function firstFew(names: readonly string[]): string {
+  return [...names.slice(0, MAX_NAMED), ...(names.length > MAX_NAMED ? [`${names.length - MAX_NAMED} more`] : [])].join('; ');
+}
+
+/** `Remote calls lack a timeout (high)`. A reviewer's title loses its markup and its citations. */
+function faultText({ title, severity, guidelines }: OpenWork, number: number): string {
+  const lines = parseReviewerText(title).flatMap((block) => block.lines);
+  const words = lines.map((spans) => spans.flatMap(({ kind, value }) => (kind === 'citation' ? [] : value)).join('')).join(' ');
+  const elsewhere = guidelines.includes(number) ? '' : `, see guideline ${guidelines.join(', ')}`;
+  return `${words.replace(/[ .]$/, '')} (${severity}${elsewhere})`;
+}
+
+/** Where nothing was found, an absence means nothing. A safeguard that only some services lack names them. */
+function safeguardsNotSeen(number: number, { systemRisks, services, nothingFound }: Review): readonly string[] {
+  if (nothingFound !== undefined) return [];
+  const all = services.filter(({ analysed, kind }) => analysed && kind !== 'unassigned');
+  return systemRisks
+    .filter((risk) => risk.practice && guidelineOfProblem(risk) === number)
+    .map(({ id, services: lacking }) => {
+      const which = lacking.length === 1 ? lacking.join() : count(lacking.length, 'service');
+      return (SAFEGUARDS[id] ?? id) + (lacking.length > 0 && lacking.length < all.length ? ` in ${which}` : '');
+    });
+}
+
+function whyUndecided({ items }: GuidelineReview, { nothingFound, blindSpots }: Review): string {
+  if (nothingFound !== undefined) return 'too little code was followed';
+  const evidence = items.flatMap((item) => item.evidence);
+  const places = (wanted: Evidence['verdict']): number => new Set(evidence.filter(({ verdict }) => verdict === wanted).map(lineKey)).size;
+  const hiding = blindSpots.find((spot) => spot.package !== undefined && items.some(({ id }) => spot.blocks.includes(id)));
+  if (places('accepted') > 0) return `a fault is accepted or dismissed in ${count(places('accepted'), 'place')}`;
+  if (hiding?.package !== undefined) return `${hiding.package} was not followed`;
+  if (places('unknown') > 0) return `the rules cannot tell in ${count(places('unknown'), 'place')}`;
+  return places('holds') > 0
+    ? `no fault in ${count(places('holds'), 'place')}, but rules check only a part`
+    : 'no rule found code to check';
+}
