@@ -36,9 +36,12 @@ export function readStoredReview(name: string, cwd: string, ifMissing = REMEDY):
   return openStoredReview(data.value, name);
 }
 
-/** The formats escape text, but trust the order of the guidelines, the forge address and dates. */
+/**
+ * The formats escape text, but trust the order of the guidelines, the forge address and dates.
+ * An ignore comment's date is stored as it was typed, so `2027-31-01` there is no damage.
+ */
 function contentProblem(review: StoredReview): string | undefined {
-  const { repository, findings, answers = [], hotspotAnswers = [], reviewerRisks = [], closedRisks = [] } = review;
+  const { repository, answers = [], hotspotAnswers = [], reviewerRisks = [], closedRisks = [] } = review;
   const { actions = [], decisions = [], plannedActions = [] } = review;
   if (review.guidelines.length !== guidelines.length || review.guidelines.some((one, index) => one.number !== index + 1)) {
     return `report.guidelines must hold guidelines 1 to ${guidelines.length}, in order`;
@@ -49,7 +52,6 @@ function contentProblem(review: StoredReview): string | undefined {
   const due = [...actions, ...decisions, ...plannedActions].flatMap((one) => one.due ?? []).find(isBadDate);
   if (due !== undefined) return `the due date ${JSON.stringify(due)} is not YYYY-MM-DD`;
   const dates = [
-    ...findings.flatMap(({ suppression }) => suppression?.until ?? []),
     ...[...answers, ...hotspotAnswers].flatMap(({ expires }) => expires ?? []),
     ...closedRisks.flatMap(({ outcome }) => outcome.expires ?? []),
     ...reviewerRisks.flatMap(({ expiredAcceptance }) => expiredAcceptance?.expires ?? []),

@@ -50,6 +50,21 @@ describe('a stored review', () => {
     expect(openStoredReview(readJson('0.16.0/review.json'), 'last').lacks).toEqual([]);
   });
 
+  it('may hold an ignore comment with a mistyped date, which only merge needs corrected', async () => {
+    const root = scratch({
+      'package.json': '{ "name": "rates" }',
+      'src/rates.js': `export async function rates() {
+  // fallacies-ignore-next-line require-timeout -- legacy by Ann until 2027-31-01
+  return await fetch('https://rates.example.com/today');
+}`,
+    });
+    await fallacies(root, 'review', '--output', 'old.json');
+    expect(toChecklist(readJson(path.join(root, 'old.json')) as Review)).toContain('rates');
+    expect((await fallacies(root, 'review', '--since', 'old.json')).code).toBe(0);
+    const { code, stderr } = await fallacies(root, 'merge', 'old.json');
+    expect([code, stderr]).toEqual([2, expect.stringContaining('the ignore comment at src/rates.js:2 lasts until 2027-31-01')]);
+  });
+
   it('may have fields of a later release, but no wrong value', () => {
     const stored = readJson('0.16.0/review.json') as Review;
     expect(openStoredReview({ ...stored, later: 1 }, 'a.json').date).toBe(stored.date);
