@@ -62,15 +62,25 @@ export function writeOutput(file: string, content: Content): void {
   const old = fs.statSync(file, { throwIfNoEntry: false });
   // A rename asks only for the permission of the directory.
   if (old !== undefined) fs.accessSync(file, fs.constants.W_OK);
-  if (old?.isFile() === false || DESCRIPTORS.test(file)) fs.writeFileSync(file, content);
+  if (old?.isFile() === false || leadsToDescriptor(file)) fs.writeFileSync(file, content);
   else replaceFile(file, content);
+}
+
+/** Such as `/dev/stdout`, or a container's log file that is a link to it. */
+function leadsToDescriptor(file: string): boolean {
+  if (DESCRIPTORS.test(file)) return true;
+  return fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink() === true && leadsToDescriptor(linkTarget(file));
+}
+
+function linkTarget(link: string): string {
+  return path.resolve(fs.realpathSync.native(path.dirname(link)), fs.readlinkSync(link));
 }
 
 /** Unlike `realpath`, follows a link to a missing file. Call `stat` first, which throws for a cycle. */
 function followLinks(file: string): string {
   if (fs.existsSync(file)) return fs.realpathSync.native(file);
   if (fs.lstatSync(file, { throwIfNoEntry: false }) === undefined) return file;
-  return followLinks(path.resolve(fs.realpathSync.native(path.dirname(file)), fs.readlinkSync(file)));
+  return followLinks(linkTarget(file));
 }
 
 /** The step that is most often refused comes last: a member of a group may set the group, but not the owner. */

@@ -152,6 +152,7 @@ describe.skipIf(process.platform === 'win32')('--output', () => {
     '"$@" /dev/stdout | cat',
     'mkfifo pipe; "$@" pipe & cat pipe; wait',
     ': > out.txt; exec 3< out.txt; "$@" /dev/stdout > out.txt; cat <&3',
+    ': > out.txt; exec 3< out.txt; ln -s /dev/stdout log; "$@" log > out.txt; cat <&3',
     'exec 3> out.txt 4< out.txt; rm out.txt; "$@" /dev/fd/3; cat <&4',
   ])('writes to the stream of %s', (script) => {
     expect(inShell(scratch(), script, RULES)).toEqual({ code: 0, stdout: report(), stderr: '' });
