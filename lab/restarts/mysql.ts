@@ -1,7 +1,7 @@
 import { mysqld } from '../daemons/mysqld.ts';
 import { CRASHES, CURED, DIES, EXITS, exitsOn, LOGS, reconnecting, reconnectsOn, restartsBy, type Subject, type Suite } from './suite.ts';
 
-const NEVER_RECONNECTS = ['Use a pool', ...reconnectsOn('error')];
+const NEVER_RECONNECTS = ['use a pool', ...reconnectsOn('error')];
 const OPTIONS = "{ host: '127.0.0.1', port: Number(process.env.PORT), user: 'root' }";
 
 function subjectsOf(module: 'mysql2' | 'mysql2/promise'): readonly Subject[] {

@@ -21,7 +21,7 @@ import {
 
 type Program = Pick<Subject, 'client' | 'beside' | 'source'>;
 
-const NEVER_RECONNECTS = ['Use a pool', ...reconnectsOn('end')];
+const NEVER_RECONNECTS = ['use a pool', ...reconnectsOn('end')];
 const LENDING_POOL = [ON_BORROWED, '`release()` in `finally`'];
 const OPTIONS = "host: '127.0.0.1', port: Number(process.env.PORT), user: 'postgres', database: 'postgres'";
 const BOTH = `pool${LOGS}; pool${ON_BORROWED};`;

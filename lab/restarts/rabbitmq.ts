@@ -35,7 +35,7 @@ const consumes = (listeners: string, options?: string): string => `${connect(opt
 
 const LOGGED = `connection${LOGS};`;
 const ON_CLOSE = `${LOGGED} connection.on('close', reconnect);`;
-const RECOVERY = ['`{ recovery: { setup } }`', 'consumers in `setup`'];
+const RECOVERY = ['initialMaxRetries: 0, setup: async (connection) =>', 'consumers in `setup`'];
 
 export const rabbitmq: Suite = {
   server: 'rabbitmq',
@@ -57,7 +57,7 @@ export const rabbitmq: Suite = {
     { title: 'recovery, a channel opened once', ...recent(consumes(LOGGED, '{ recovery: true }')), ...DIES },
     {
       title: 'recovery with setup',
-      ...recent(`async function setup(connection) { ${SUBSCRIBE} } ${connect('{ recovery: { setup } }')} ${LOGGED}`),
+      ...recent(`${connect(`{ recovery: { initialMaxRetries: 0, setup: async (connection) => { ${SUBSCRIBE} } } }`)} ${LOGGED}`),
       ...CURED,
     },
   ],

@@ -42,7 +42,7 @@ export const EXIT_CODE = 70;
 export const LOGS = ".on('error', (error) => console.error(error.message))";
 export const ON_BORROWED = `.on('connect', (client) => client${LOGS})`;
 export const reconnectsOn = (event: string): readonly string[] => [
-  `with backoff, only on \`'${event}'\` or a failed connect`,
+  `with backoff, only on \`'${event}'\` or a failed reconnect`,
   'a single timer',
   'only once it has connected',
   'subscribe again',

@@ -122,12 +122,15 @@ function whyFewEnough({ attempts, purpose, healthCheck }: RetryConstruct): strin
 
 type FlatDelay = Extract<Delay, { kind: 'none' | 'constant' }>;
 
+const HAND_WRITTEN: readonly RetryConstruct['form'][] = ['loop', 'recursion', 'timer'];
+
 function judgeFlat(retry: RetryConstruct, delay: FlatDelay): SiteVerdict<MessageId> {
   const { location, related, backoffChanges: changes } = retry;
   if (retry.unsupported?.backoff === true) return unknown(location, { reason: 'the library has no backoff option' });
   if (!seemsRemote(retry)) return unknown(location, { reason: 'cannot tell whether the retried call is remote' });
   const notes = [...(retry.remedy?.delayNotes ?? []), ...(delay.kind === 'none' && delay.seconds === true ? [retryNotes.retryAfter] : [])];
   if (retry.remedy?.uncapped === true) notes.push(retryNotes.uncapped);
+  if (retry.purpose === 'connection' && HAND_WRITTEN.includes(retry.form)) notes.push(retryNotes.reset);
   const more = { changes, notes, severity: severityOf(retry), ...lowIfPerProcess(retry) };
   if (delay.kind === 'none') return breaks(location, noDelayMessage(delay), messageData(retry), { ...more, related });
   const { branch } = delay;

@@ -13,25 +13,18 @@ export interface Advice {
 
 type Keyed = Pick<RepeatedEffect, 'syntax' | 'providerKey' | 'repeats'>;
 
-/** A header that the receiver ignores would only clear the finding, so code is printed for a known provider alone. */
-function withKeyPlace({ syntax, providerKey }: Keyed | JobPayment | RoutePayment, cure: string, ...examples: readonly Note[]): Advice {
-  return providerKey === undefined
-    ? { fix: cure, notes: [retryNotes.receiver, ...examples] }
-    : { fix: withCode(keyLine(syntax), cure), notes: [providerKey, ...examples] };
-}
-
-export function keyAdvice(write: Keyed): Advice {
+export function keyAdvice({ syntax, providerKey, repeats }: Keyed): Advice {
   const { sameKey, ifHonoured } = cures.idempotencyKey.variants;
-  const pays = write.repeats?.kind === 'payment';
-  if (write.providerKey !== undefined) return withKeyPlace(write, sameKey, ...(pays ? [moneyExamples.payment] : []));
-  return { fix: ifHonoured, notes: pays ? [retryNotes.declined, moneyExamples.payment] : [] };
+  const pays = repeats?.kind === 'payment';
+  // A header that the receiver ignores would only clear the finding, so code is printed for a known provider alone.
+  if (providerKey === undefined) return { fix: ifHonoured, notes: pays ? [retryNotes.declined, moneyExamples.payment] : [] };
+  return { fix: withCode(keyLine(syntax), sameKey), notes: pays ? [providerKey, moneyExamples.payment] : [providerKey] };
 }
 
-export function paymentAdvice(paid: JobPayment | RoutePayment): Advice {
-  const { invoice, payment, routePayment, scheduledPayment } = cures.idempotencyKey.variants;
-  const { kind } = paid.runner;
-  if (paid.syntax === 'invoice') return withKeyPlace(paid, invoice, moneyExamples.payment);
-  if (kind === 'route') return withKeyPlace(paid, routePayment, moneyExamples.route);
-  if (kind === 'schedule' || kind === 'cron route') return withKeyPlace(paid, scheduledPayment, moneyExamples.schedule);
-  return withKeyPlace(paid, payment, moneyExamples.payment);
+/** What must hold, and the example. A recipe in prose loses conditions that the example has. */
+export function paymentAdvice({ syntax, providerKey = retryNotes.receiver, runner: { kind } }: JobPayment | RoutePayment): Advice {
+  const { invoice, payment } = cures.idempotencyKey.variants;
+  if (syntax === 'invoice') return { fix: invoice, notes: [providerKey, moneyExamples.payment] };
+  const isScheduled = kind === 'schedule' || kind === 'cron route';
+  return { fix: payment, notes: [providerKey, moneyExamples[kind === 'route' ? 'route' : isScheduled ? 'schedule' : 'payment']] };
 }

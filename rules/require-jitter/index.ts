@@ -4,7 +4,7 @@ import { lowIfPerProcess, lowIfQueueOption } from '../shared/harm/low-severity.t
 import { withMeans } from '../shared/advice/retry-notes.ts';
 import { whySlowEnough } from '../shared/judges/slow-retries.ts';
 import { doubtedVerdict, judgeStoredJitter } from '../shared/judges/stored-retries.ts';
-import type { RetryConstruct } from '../../src/link/program-facts.ts';
+import type { Location, RetryConstruct } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'none' | 'branch' | 'contention';
 
@@ -21,12 +21,12 @@ export default defineRule<object, MessageId>({
   items: ['3.3'],
   messages: {
     none: {
-      what: 'The delay between retry attempts has no jitter.',
+      what: '{delay} has no jitter.',
       why: IN_STEP,
       fix: '{remedy}',
     },
     branch: {
-      what: 'The retry delay at line {line} has no jitter.',
+      what: '{delay} has no jitter.',
       why: IN_STEP,
       fix: '{remedy}',
     },
@@ -75,7 +75,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
     case 'unknown':
       return unknown(location, jitter);
     case 'no':
-      return delay.kind === 'unknown' ? unknown(location, delay) : breaksAt(retry, jitter.at);
+      return delay.kind === 'unknown' ? unknown(location, delay) : breaksAt(retry, jitter);
   }
 }
 
@@ -99,13 +99,19 @@ function whyFewEnough({ attempts, purpose, healthCheck, asUnasked }: RetryConstr
   return purpose === 'local-conflict' && attempts.count <= 3 ? 'at most three attempts on a database conflict' : undefined;
 }
 
-function breaksAt(retry: RetryConstruct, branch: RetryConstruct['location'] | undefined): SiteVerdict<MessageId> {
+function breaksAt(
+  retry: RetryConstruct,
+  { at, inHelper }: { readonly at?: Location; readonly inHelper?: Location },
+): SiteVerdict<MessageId> {
   const { location, what, library, purpose, remedy, related, jitterChanges, delayChanges } = retry;
-  const messageId = branch ? 'branch' : purpose === 'contention' ? 'contention' : 'none';
+  const branch = inHelper ?? at;
+  const place = branch?.path === location.path ? 'line ' : `${branch?.path ?? ''}:`;
+  const messageId = at ? 'branch' : purpose === 'contention' ? 'contention' : 'none';
   const data = {
     what,
     library: library?.title ?? '',
     line: String(branch?.start.line ?? ''),
+    delay: branch ? `The retry delay at ${place}${String(branch.start.line)}` : 'The delay between retry attempts',
     remedy: remedy?.jitter ?? withMeans(cures.backoff.variants.addedJitter, remedy?.means?.jitter),
   };
   return breaks(location, messageId, data, {

@@ -87,7 +87,8 @@ export const dropFacts: readonly DropFacts[] = [
     evidence: source('5.11.1', 'built/Redis.js', "silentEmit() logs an 'error' that has no listener"),
   },
   { ...amqp, when: { written: 'recovery' }, recovers: 'if-heard', strategy: 'recovery' },
-  { ...amqp, when: { package: 'amqplib', versions: '>=1.1.0' } },
+  // Recovery came with 1.1, but until 2.2 nothing limits only the first attempts, so a wrong password hangs the start.
+  { ...amqp, when: { package: 'amqplib', versions: '>=2.2.0' } },
   {
     ...single,
     libraries: ['amqplib'],

@@ -162,6 +162,7 @@ export const nextServer = {
   actionDirective: 'use server',
   clientDirective: 'use client',
   appRouter: /^(?:src\/)?app\//,
+  pagesRouter: /^(?:src\/)?pages\//,
   versionsWithAfter: '>=15.1.0-0',
   keepAlive: '`after()` from `next/server`',
 };

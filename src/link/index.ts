@@ -22,6 +22,7 @@ export {
   sharedTimeouts,
   suggestedMs,
   withDuration,
+  withOpenDuration,
   withSuggestedTimeout,
 } from '../catalog/index.ts';
 export { nestTransports, type Product } from '../catalog/index.ts';

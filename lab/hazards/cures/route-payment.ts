@@ -4,7 +4,7 @@ import { beforeCommit, crash, inTurn, once, overlap } from './faults.ts';
 import type { Arguments } from './replica.ts';
 import type { Context, CureScenario, Trial } from './scenario.ts';
 import { secondOperation } from './second-operation.ts';
-import { noTransfers, type Transfers } from './transfers.ts';
+import { noTransfers, REFUSED, type Transfers } from './transfers.ts';
 
 const RELEASE: Arguments = ['POST', '/orders/first/release'];
 const EVENT: Arguments = ['POST', '/webhooks/delivered/first'];
@@ -72,6 +72,7 @@ export const routePayment: CureScenario = {
     'raisedOnAnyError',
     'raisedById',
     'keyFromOrder',
+    'stopsAtRefusal',
   ],
   advised: ['keyForEachShare'],
   prepare({ pool, provider }) {
@@ -92,6 +93,11 @@ export const routePayment: CureScenario = {
     'two at once': overlap(RELEASE, RELEASE, '70'),
     'during the webhook': overlap(RELEASE, EVENT, '70'),
     ...providerFaults(RELEASE, '70'),
+    'refused seller': once('70, open', async ({ a, b, select }) => {
+      await select(`INSERT INTO shares VALUES (0, 'first', '${REFUSED}', 30)`);
+      await a.attempt(RELEASE);
+      await b.attempt(RELEASE);
+    }),
     'second operation': once('100', async ({ a, select }) => {
       await select("INSERT INTO shares VALUES (2, 'first', 'acct_bob', 30)");
       await a.attempt(RELEASE);

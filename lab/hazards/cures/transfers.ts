@@ -22,6 +22,9 @@ export interface Transfers {
   readonly delayed: (() => unknown)[];
 }
 
+/** An account that can never receive money. */
+export const REFUSED = 'acct_closed';
+
 export function noTransfers(): Transfers {
   return { made: [], keys: new Map(), fault: 'none', mishaps: [], delayed: [] };
 }
@@ -60,6 +63,7 @@ function createOnce(transfers: Transfers, key: unknown, body: string): Reply {
 }
 
 function create({ made, fault }: Transfers, body: string): Reply {
+  if (new URLSearchParams(body).get('destination') === REFUSED) return { status: 400, json: { error: { type: 'invalid_request_error' } } };
   if (fault === 'decline') return { status: 400, json: { error: { type: 'invalid_request_error', code: 'balance_insufficient' } } };
   const transfer = { id: `tr_${made.length}`, ...Object.fromEntries(new URLSearchParams(body)) };
   made.push(transfer);

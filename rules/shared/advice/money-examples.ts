@@ -1,9 +1,9 @@
 /** Sends a finding about money to a whole example. The command prints the installed page, on any machine. */
 import type { Note } from '../../../src/link/program-facts.ts';
 
-function example(rule: string, ...headings: readonly string[]): Note {
+function example(rule: string, ...headings: readonly string[]): Note & { readonly rule: string; readonly headings: readonly string[] } {
   const under = headings.map((heading) => `"${heading}"`).join(' or ');
-  return { tag: 'example', inFix: true, text: `See ${under} in \`fallacies explain ${rule} --full\`.` };
+  return { rule, headings, tag: 'example', inFix: true, text: `See ${under} in \`fallacies explain ${rule} --full\`.` };
 }
 
 const KEYS = 'require-idempotency-key';
@@ -18,4 +18,4 @@ export const moneyExamples = {
   checkout: example(KEYS, 'A success route that credits each checkout once'),
   refund: example('no-swallowed-remote-error', 'A refund after a lost reply'),
   cancellation: example('no-swallowed-remote-error', 'A failed cancellation'),
-} satisfies Record<string, Note>;
+};

@@ -17,19 +17,21 @@ export function ceilingAt(
 ): RequestCeiling | undefined {
   if (advice.written !== undefined || advice.needsDuration === true || advisedMs(advice.fix) >= SLOW_MS) return undefined;
   const ceiling = listedAt(sites, location);
+  if (ceiling?.isHttp !== true) return undefined;
   // The platform's limit is applied later, with its own note.
-  return ceiling && ceiling.ms >= functionLimitMs * SHARE_OF_LIMIT ? { location, ms: REQUEST_MS } : ceiling;
+  return ceiling.ms >= functionLimitMs * SHARE_OF_LIMIT ? { location, isHttp: true, ms: REQUEST_MS } : ceiling;
 }
 
 function listedAt({ requestCeilings }: Pick<FileSites, 'requestCeilings'>, { start, end }: Site['location']): RequestCeiling | undefined {
   return requestCeilings?.find(({ location }) => location.start.offset === start.offset && location.end.offset === end.offset);
 }
 
-/** For a call that needs `ms`, such as a payment. A shorter lock or deadline around it is named, and does not shorten it. */
+/** For a duration that is not fitted, such as a payment's or a model's. Names the lock or deadline that it exceeds. */
 export function withLimitAround<T extends Advice>(sites: Pick<FileSites, 'requestCeilings'>, { location }: Site, advice: T, ms: number): T {
-  const within = listedAt(sites, location)?.within;
-  if (within === undefined || advice.written !== undefined) return advice;
-  const note = noteOn(within, ms);
+  const { within, lock } = listedAt(sites, location) ?? {};
+  const exceeded = [lock, within].find((limit) => limit !== undefined && ms > (limit === 'unknown' ? REQUEST_MS : limit.ms));
+  if (exceeded === undefined) return advice;
+  const note = noteOn(exceeded, ms);
   return { ...advice, notes: [...(advice.notes ?? []), note], ...editWithin(note, advice.changes) };
 }
 

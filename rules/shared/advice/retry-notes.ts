@@ -39,6 +39,7 @@ export const retryNotes = {
     tag: 'session',
     text: 'MongoDB needs a replica set, and `session` on every write. Catch error 11000 outside `withTransaction()`.',
   },
+  reset: { tag: 'reset', inFix: true, text: 'If it also reconnects after a drop, reset the delay once it has connected.' },
   uncapped: { tag: 'no cap', inFix: true, text: 'That strategy has no cap, so lower the attempts if the last wait would be too long.' },
   repeatable: { tag: 'redelivery', inFix: true, text: 'The message may then arrive twice, so first make the work safe to repeat.' },
   brokerDeadline: {

@@ -83,6 +83,7 @@ const clientFix = `set \`${pgTimeouts}\` in the options, end failed transactions
 export function forLoneClient(advice: Advice): Advice {
   const notes = (advice.notes ?? []).flatMap((note) => {
     if (note === poolWaitNote) return advice.fix.includes('query_timeout') ? [clientQueueNote] : [];
+    if (note === preconditionNotes['no-transaction']) return [];
     return note === silentDatabaseNote ? silentSessionNote : note;
   });
   return { ...advice, fix: advice.fix === poolFix ? clientFix : advice.fix, notes };

@@ -87,12 +87,6 @@ export const ATTACHMENT = heuristic(/^attachment(?:;|$)/i, ['attachment; filenam
 export const BINARY_READER = heuristic(/^(?:arrayBuffer|blob|buffer|bytes|rawBody)$/, ['arrayBuffer'], ['json']);
 export const STREAM_READER = heuristic(/^(?:pipe|pipeline|pipeTo|pipeThrough|getReader|fromWeb)$/, ['pipe'], ['text']);
 
-/** A property of a response, as written. */
-export const CREATED_ID = heuristic(
-  /^(?!request|trace|correlation)(?:_?id|uuid|sid|\w*(?:_id|Id|ID))$/,
-  ['id', 'orderId', 'order_id'],
-  ['valid', 'requestId'],
-);
 /** An option as `path=value`. */
 export const KEY_OPTION = heuristic(/^[^=]*(?:idempoten|dedup|client_?token)/i, ['headers.Idempotency-Key='], ['uid=', 'mode=dedup']);
 /** An option as `path=value` that holds a GraphQL document. */

@@ -1,7 +1,7 @@
 /** Entry points whose platform stops them once they have answered. */
 import { awsLambda, lambdaPackages, nextServer, serverConventions, type ServerlessPlatform } from '../../catalog/index.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
-import { factsOf } from '../../link/callgraph/index.ts';
+import { factsOf, someCaller, type FunctionRef } from '../../link/callgraph/index.ts';
 import { returnedIds, type FileUnit } from '../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery, traced } from '../../link/query/index.ts';
 import { filesMentioning, serverPlacesOf, unitsOf, type Program } from '../../link/values/index.ts';
@@ -164,4 +164,11 @@ function frameworkEntries(program: Program, unit: FileUnit): readonly Serverless
   const entriesWith = (call: string | undefined, routes: readonly Handlers[], frameworkKeepAlive?: string): readonly ServerlessEntry[] =>
     routes.map(({ span, handlers }) => ({ span, handlers, delivery, keepAlive: call, frameworkKeepAlive }));
   return [...entriesWith(keepAlive, found, after), ...entriesWith(keepAlive ?? delivery.keepAliveInRegisteredRoute, registered)];
+}
+
+/** `after()` also throws in a server action that a route under `pages/api` calls. */
+export function mayRunUnderPagesRouter(program: Program, fn: FunctionRef): boolean {
+  const isUnderPages = ({ path }: FileUnit): boolean =>
+    nextServer.pagesRouter.test(path.slice(serverlessHostOf(program, path).prefix.length));
+  return someCaller(program, fn, { matches: ({ unit }) => isUnderPages(unit) }) !== 'no';
 }

@@ -17,7 +17,7 @@ import type { Time } from './time.ts';
 
 export function requestLoadOf(program: Program, { ms, requests, untimed }: Time, outgoing: readonly Outgoing[]): RequestLoad {
   const sent = outgoing.filter(({ waited, callee }) => waited && isHttpCategory(callee.library.category));
-  const refs = sent.flatMap(({ ref, hops }) => [ref, ...hops]);
+  const refs = outgoing.flatMap(({ waited, ref, hops }) => (waited ? [ref, ...hops] : []));
   return {
     places: refs.map(({ unit, call }) => locate(unit, call.span)),
     requests: untimed?.requests ?? 1,

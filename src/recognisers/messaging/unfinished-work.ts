@@ -1,12 +1,12 @@
 /** Sends and writes that a serverless function leaves running when it answers. */
-import { callersOf, factsOf, someCall } from '../../link/callgraph/index.ts';
+import { callersOf, factsOf, functionOf, someCall } from '../../link/callgraph/index.ts';
 import { LOGGING_FUNCTION } from '../../link/heuristics/index.ts';
 import { isAwaited, isDropped, locate, type FileUnit, type FunctionFacts } from '../../link/ir/index.ts';
 import type { Location, UnfinishedWork } from '../../link/program-facts.ts';
 import { defineQuery, programOrFile, sitesAt, traced, withLimitsAttributedTo } from '../../link/query/index.ts';
 import { callees, calleeText, type CallRef, type Program } from '../../link/values/index.ts';
 import { callsRunNow, isInBackground, settlesAwaitedPromise } from '../../models/calls/index.ts';
-import { possibleServerlessFiles, serverlessEntriesIn, type ServerlessEntry } from '../../models/entries/index.ts';
+import { mayRunUnderPagesRouter, possibleServerlessFiles, serverlessEntriesIn, type ServerlessEntry } from '../../models/entries/index.ts';
 import { isWrite, sideEffectsOfCalls, type SideEffect } from '../../models/side-effects/index.ts';
 import { publishesTo } from '../../models/libraries/index.ts';
 import { describeCallPath } from '../../models/summaries/index.ts';
@@ -46,12 +46,17 @@ function siteAt(program: Program, ref: CallRef): UnfinishedWork | undefined {
       callee: calleeText(unit, call),
       platform: entry.delivery.title,
       entry: entry.location,
-      // A helper in another file may also serve entries that lack the framework's own call.
-      keepAlive: entry.location.path === unit.path ? (entry.frameworkKeepAlive ?? entry.keepAlive) : entry.keepAlive,
+      keepAlive: keepAliveAt(program, ref, entry),
       afterResponse,
       noWait: whyNoWait(ref),
     }
   );
+}
+
+/** A helper in another file may also serve entries that lack the framework's own call. */
+function keepAliveAt(program: Program, ref: CallRef, { location, frameworkKeepAlive, keepAlive }: LocatedEntry): string | undefined {
+  if (frameworkKeepAlive === undefined || location.path !== ref.unit.path) return keepAlive;
+  return mayRunUnderPagesRouter(program, functionOf(ref)) ? keepAlive : frameworkKeepAlive;
 }
 
 /** A remote logger is called everywhere and fixed in one place. Its first call gets the site, as its own file may not be server code. */

@@ -49,6 +49,15 @@ describe('a send that is left running', () => {
     expect(await inFiles(files, { next: '16.1.6' })).toEqual(saying('pass its promise to `after()`'));
   });
 
+  it('is not handed to after() in a server action that pages/api calls', async () => {
+    const files = {
+      'vercel.json': '{}',
+      'actions/ship.ts': `'use server'; export async function ship() { void ${SEND}; }`,
+      'pages/api/ship.ts': "import { ship } from '../../actions/ship'; export default async (req, res) => { await ship(); res.end(); };",
+    };
+    expect(await inFiles(files, { next: '16.1.6' })).toEqual(saying('pass its promise to `waitUntil()`'));
+  });
+
   it("is not handed to a Worker's ctx by a framework's route", async () => {
     const inHono = (body: string) =>
       inFiles({

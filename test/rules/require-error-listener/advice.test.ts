@@ -48,7 +48,8 @@ it.each([
 
 it.each([
   ['0.10.9', '', "only on `'close'`"],
-  ['1.1.0', '', '`{ recovery: { setup } }`'],
+  ['2.1.0', '', 'never once you are shutting down'],
+  ['2.2.0', '', '`{ recovery: { initialMaxRetries: 0, setup: async (connection) => { … } } }`'],
   ['2.3.1', ', { recovery: true }', 'consumers in `setup`'],
 ])('tells amqplib %s%s to reconnect once, and names no pool', async (amqplib, options, advice) => {
   const files = new Map([

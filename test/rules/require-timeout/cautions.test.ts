@@ -38,7 +38,6 @@ const CAUTIONS: Record<Precondition, { shown: string } | { guess: string; hasPla
   'no-forced-resend': {
     shown: `import { Etcd3 } from 'etcd3'; const etcd = new Etcd3();\n${run("await etcd.if(url, 'Version', '==', 1).then(other).commit();")}`,
   },
-  'no-created-id': onApi("return (await api.post('/parcels')).data.id;"),
   'no-keyless-write': onApi("await api.post('/parcels');"),
   'no-upload': onApi("await api.post('/parcels', new FormData());"),
   'no-download': { shown: `const get = (url) => fetch(url);\n${run('return (await get(url)).blob();')}` },
@@ -133,7 +132,7 @@ it.each([
   [[], `import retrying from 'fetch-retry'; const send = retrying(fetch); ${run("await send(url, { method: 'POST' });")}`],
   [[], `import { Worker } from 'bullmq'; ${LOAD} export const worker = new Worker('stock', async () => { await load(); });`],
   [['resent write'], `import { ofetch } from 'ofetch'; ${run("await ofetch(url, { method: 'POST', retry: 2 });")}`],
-  [['created id'], `${API} ${run("await api.post('/pings'); return (await api.post('/parcels')).data.id;")}`],
+  [[], `${API} ${run("await api.post('/pings'); return (await api.post('/parcels')).data.id;")}`],
   [[], `${API} export const getParcel = async () => (await api.post('/parcels')).data.id;`],
   [['unhandled error'], `${KNEX} ${run("const rows = db('a').select(); rows.then(other);")}`],
   [[], `${KNEX} ${run("const rows = db('a').select(); await other(); await rows;")}`],

@@ -113,7 +113,7 @@ it.each(["{ connection: { host: 'db', query_timeout: 5 } }", "'postgres://db/sho
   async (config) => {
     const code = `import { drizzle } from 'drizzle-orm/postgres-js'; const db = drizzle(${config}); export const run = () => db.execute('select 1');`;
     expect(await said({ postgres: '4.4.0' }, code)).toBe('');
-    expect(await said({ postgres: '4.4.0' }, code.replace('5', '0'))).toContain('query_timeout: 5');
+    expect(await said({ postgres: '4.4.0' }, code.replace('5', '0'))).toMatch(/query_timeout: (?:5|seconds)/);
   },
 );
 

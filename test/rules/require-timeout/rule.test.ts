@@ -95,7 +95,7 @@ describe('require-timeout: what breaks', () => {
       },
     ] as const;
     const judgement = judge({ remedy: { fix: 'timeout: 5000', changes }, deadline: { ...none('disabled'), at: at(9) } as Deadline });
-    expect(judgement.changes).toEqual(changes);
+    expect(judgement.changes).toEqual([{ ...changes[0], needsDuration: true }]);
     expect(judgement.related).toEqual([{ location: at(9), message: 'set here' }]);
   });
 

@@ -30,7 +30,7 @@ export const callCures = {
       seconds: 'Multiply the delay by 1000, and add capped exponential backoff with jitter.',
       row: 'Store a due time that backs off to minutes, and poll only rows that are due.',
       job: 'Enqueue it with a jittered delay that backs off to minutes.',
-      reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe.',
+      reconnect: 'Add capped exponential backoff, which makes unlimited reconnects safe. Reset the delay once it has connected.',
     },
     condition: 'Every retry path waits, and never less than a Retry-After header demands.',
     variantProofs: { fixed: { lab: 'faults', ids: ['backoff'] }, addedJitter: { lab: 'faults', ids: ['added-jitter'] } },
@@ -99,10 +99,11 @@ export const callCures = {
         'While it reconnects, commands wait. If the service must work without Redis, set `{setting}`, and handle failed commands.',
       givesUp: 'Let `{strategy}` reconnect without limit; or exit when it gives up, if a supervisor restarts the process.',
       neverReconnects:
-        "Log each `'error'`. Reconnect with backoff, only on `'{event}'` or a failed connect. Keep a single timer for that, or one drop opens several clients. Use the new client only once it has connected, and subscribe again. Or exit, if a supervisor restarts the process.",
-      preferPool: 'Use a pool for queries, or else do as follows.',
+        "Log each `'error'`, and let the first connect fail as it does now. Reconnect with backoff, only on `'{event}'` or a failed reconnect, and never once you are shutting down: closing it yourself can emit that event too. Keep a single timer for that, or one drop opens several clients, and clear it at shutdown. Use the new client only once it has connected; then subscribe again, and reset the delay. Or exit, if a supervisor restarts the process.",
+      preferPool:
+        "If no query needs this one session, as a transaction or `LISTEN` does, use a pool, and test it at the start with a query instead of `connect()`. A pool of pg needs `.on('error', (error) => console.error(error.message))`. Otherwise do as follows.",
       recovery:
-        "Connect with `{ recovery: { setup } }`, and log each `'error'`. Open lasting channels and consumers in `setup`, or they stay closed after a reconnect.",
+        "Connect with `{ recovery: { initialMaxRetries: 0, setup: async (connection) => { … } } }`, and log each `'error'` and `'connect-failed'`. Open lasting channels and consumers in `setup`, on the `connection` that it is given, or they stay closed after a reconnect. That limit needs amqplib 2.2, and keeps a failed start from hanging in silence. Raise it if the start should wait for the broker.",
     },
     condition:
       'The client reconnects without limit, and the listener is added with `on`, not `once`. Calls that run during the outage may still fail. A pg pool that replaces a single client needs its own listeners.',
@@ -117,6 +118,7 @@ export const callCures = {
       nodeRedis: { lab: 'restarts', ids: ['redis', 'optional-redis'] },
       givesUp: { lab: 'restarts', ids: ['redis', 'optional-redis'] },
       neverReconnects: { lab: 'restarts', ids: ['postgres', 'mysql', 'rabbitmq'] },
+      preferPool: { lab: 'restarts', ids: ['postgres', 'mysql'] },
       recovery: { lab: 'restarts', ids: ['rabbitmq'] },
     },
   },

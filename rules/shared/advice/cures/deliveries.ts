@@ -24,11 +24,7 @@ export const deliveryCures = {
       ifHonoured:
         'If the receiver documents an idempotency key, give each operation its own, reused in every attempt and rerun. If not, and a duplicate is worse than a loss, resend only what cannot have taken effect: after a timeout or 5xx, it may have.',
       payment:
-        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If the job has a schedule, each stored due date is a payment of its own. If the row exists, resend them while the provider still remembers the key; otherwise ask it what happened first, or hand the payment to a person. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
-      scheduledPayment:
-        'Before paying, save a random key and the amount in a unique row for this one payment, and send those. If it recurs, name its stored period, not the current date. If it comes from a balance, insert the row only if a conditional debit in the same transaction succeeds. Then pay every row that is still open, even if the balance is now 0. Resend a row while the provider still remembers the key; otherwise ask it what happened first, or hand the payment to a person. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
-      routePayment:
-        'Two requests for one payment must find the same row, and send its stored random key. A wallet, or an order with several recipients, is no such row. If you pay from a balance, insert the row only if a conditional debit in the same transaction succeeds. Then pay every row that is still open, even if the balance is now 0, and have a job do so too. Before resending, ask the provider whether it paid. Replace the key only after a definite decline, which a timeout, a 5xx or a "duplicate" error is not.',
+        'Each payment must be made once: none may be repeated, stay unpaid after a decline, or block another. So each needs a stored key of its own, also for each period if it recurs. The id of a wallet, or of an order with several recipients, is no such key. A key alone is not enough, so follow a whole example.',
       withoutTime:
         'Replace the time with an id of this one operation that a repeat brings again: one that the caller creates once and resends, or that of the event or saved request. Use a new id for each further refund or purchase, and after a definite decline, which a timeout or a 5xx is not. Do not just delete the time, or make a random id here. The receiver must remember the key for as long as repeats can arrive.',
       smtp: 'If a duplicate is worse than a lost mail, send it again only after a 4xx reply or a failure to connect.',
@@ -43,9 +39,7 @@ export const deliveryCures = {
     variantProofs: {
       fix: { lab: 'hazards', ids: ['key-for-period'] },
       sameKey: { lab: 'hazards', ids: ['keyed-retry', 'key-from-operation', 'webhook-key'] },
-      payment: { lab: 'hazards', ids: ['job-payment'] },
-      routePayment: { lab: 'hazards', ids: ['route-payment', 'withdrawal'] },
-      scheduledPayment: { lab: 'hazards', ids: ['job-payment', 'scheduled-balance'] },
+      payment: { lab: 'hazards', ids: ['job-payment', 'route-payment', 'withdrawal', 'scheduled-balance'] },
       withoutTime: { lab: 'hazards', ids: ['key-from-operation'] },
     },
   },
@@ -109,13 +103,13 @@ export const deliveryCures = {
     proof: { scenarios: ['cron-claim'] },
   },
   refundOnDecline: {
-    fix: 'Refund only when the provider says that it declined. Otherwise keep the debit as pending, and have a job look it up by a reference that you stored before sending. Refund "not found" only once the request can no longer arrive.',
+    fix: 'A debit must be given back once, and only if the provider has not paid and no longer can. A timeout or 5xx does not show that.',
     condition: 'The debit commits with its pending row, and the refund with the change of that row, so that two jobs cannot both refund.',
     prevents: 'lost',
     proof: { scenarios: ['lost-reply'] },
   },
   confirmCancellation: {
-    fix: 'On failure, read the subscription and go on if it has ended. If the provider does not know it, store its id for a person, and go on. Or store its id, in one transaction with the write, for a job that cancels it in that way. Do not only rethrow: a second cancellation can be refused, and then no retry succeeds.',
+    fix: "The subscription's id must stay stored until the provider has ended it. Rethrowing is not enough: a second cancellation can be refused, and then no retry succeeds.",
     condition: 'The job keeps the id until the subscription has ended. Where it is to end with its period, test that this is scheduled.',
     prevents: 'lost',
     proof: { scenarios: ['failed-cancellation'] },

@@ -4,7 +4,7 @@ import { lastSegment, libraryCalleeOf, type CallRef, type OperationCallee, type 
 import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardOfCall, type Hazard } from '../model/hazard.ts';
 import { adviceAt } from './advice.ts';
-import { hasStableKey, isIdempotent, possibleWrites } from './request-effects.ts';
+import { hasStableKey, isIdempotent, possibleWrites, sendsSqlRead } from './request-effects.ts';
 
 /** A library that repeats a write. `attempts` is absent if the count is unresolved or has no limit. */
 export interface Resending {
@@ -33,7 +33,7 @@ export function resentWriteAt(
     const resending = callee?.operation.is === 'remote-call' ? resendingOf(program, call, callee) : undefined;
     if (callee === undefined || resending === undefined) continue;
     const isSafe = (write: CallRef): boolean =>
-      isIdempotent(program, write, callee) || hasStableKey(program, write, callee, call.call.span);
+      isIdempotent(program, write, callee) || hasStableKey(program, write, callee, call.call.span) || sendsSqlRead(program, write);
     if (possibleWrites(program, call, callee).every(isSafe)) continue;
     const { library, attempts, canTurnOff } = resending;
     return hazardOfCall(

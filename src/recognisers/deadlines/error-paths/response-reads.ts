@@ -1,7 +1,19 @@
 /** Finds a handler that may not expect a timeout: it reads `error.response.status` or `error.cause.code`, or selects errors by type. */
+import { catalog } from '../../../catalog/index.ts';
 import { flowsFrom, flowsTo, forwardSlice } from '../../../link/dataflow/index.ts';
-import { contains, exitsOf, EXPRESSION, nodesIn, type FileUnit, type Span, type Use, type ValueId } from '../../../link/ir/index.ts';
-import { valueName, type Program } from '../../../link/values/index.ts';
+import {
+  atomsOf,
+  contains,
+  exitsOf,
+  EXPRESSION,
+  guardsOfExpression,
+  nodesIn,
+  type FileUnit,
+  type Span,
+  type Use,
+  type ValueId,
+} from '../../../link/ir/index.ts';
+import { lastSegment, valueName, type Program } from '../../../link/values/index.ts';
 import { hazardAt } from '../model/hazard.ts';
 import { parametersAt } from './hosts.ts';
 import type { ErrorCarrier, Step } from './model.ts';
@@ -14,7 +26,8 @@ export function stepsOfCaughtError(program: Program, { unit, id }: ErrorCarrier)
     const { ids, ends } = forwardSlice(program, unit, members, { edges: ['same'], barrier: (use) => suppliesFallback(unit, use) });
     const reads = ends.flatMap((use) => (use.as === 'object' && !isOptional(unit, use.by) ? [use.by] : []));
     const guarded = reads.length === 0 ? [] : guardedSpans(unit, ids, reads);
-    const unguarded = reads.map((read) => unit.value(read)?.span).find((read) => read && !guarded.some((span) => contains(span, read)));
+    const isGuarded = (read: Span): boolean => guarded.some((span) => contains(span, read)) || isBehindClassTest(unit, uses, read);
+    const unguarded = reads.map((read) => unit.value(read)?.span).find((read) => read && !isGuarded(read));
     if (unguarded !== undefined) return [hazardAt('guarded-response', unit, unguarded, `\`error.${name}\``)];
   }
   const selectors = uses.flatMap((use) => selectorAt(unit, use));
@@ -32,6 +45,24 @@ function selectorAt(unit: FileUnit, use: Use): readonly ValueId[] {
   if (use.as !== 'operand') return [];
   const test = unit.value(use.by);
   return test?.kind === 'binary' && test.operator === 'instanceof' && valueName(unit, test.right) !== 'Error' ? [use.by] : [];
+}
+
+const CLASSES_OF_TIMEOUTS: ReadonlySet<string> = new Set([
+  'Error',
+  ...catalog.flatMap(({ baseError }) => (typeof baseError === 'object' ? baseError.names : [])),
+]);
+
+/** `error instanceof HTTPError ? error.response.statusCode : 502`. A timeout is an `AxiosError` too, so that test guards nothing. */
+function isBehindClassTest(unit: FileUnit, usesOfError: readonly Use[], read: Span): boolean {
+  const testsClass = (id: ValueId): boolean => {
+    const test = unit.value(id);
+    if (test?.kind !== 'binary' || test.operator !== 'instanceof') return false;
+    const isOfError = usesOfError.some((use) => use.as === 'operand' && use.by === id);
+    return isOfError && !CLASSES_OF_TIMEOUTS.has(lastSegment(valueName(unit, test.right)));
+  };
+  return guardsOfExpression(unit, read)
+    .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
+    .some(({ value, truth }) => truth && testsClass(value));
 }
 
 /** `error.response ?? {}`, `{ response = {} }`. */

@@ -4,8 +4,8 @@ import type { Location, RuntimeFault, Unknown } from '../../../link/program-fact
 import { possibleValuesOf, type Abstract, type CallRef, type ParameterValue } from '../../../link/values/index.ts';
 
 export type Outcome =
-  /** No timeout is set. `evidence` says that the connection URL sets none either. */
-  | { readonly kind: 'absent'; readonly evidence?: string }
+  /** No timeout is set. `evidence` says that the connection URL, which may be from an environment `file`, sets none either. */
+  | { readonly kind: 'absent'; readonly evidence?: string; readonly file?: string | undefined }
   | SetOutcome
   /** The timeout is disabled: `timeout: 0`. */
   | { readonly kind: 'off'; readonly how: string; readonly at?: Location | undefined }

@@ -53,10 +53,14 @@ function textsOf(program: Program, creation: CallRef, { option }: UrlPosition, v
 }
 
 /** Names the file that defines the URL. It is not a related location, because reports quote those lines and a URL may hold a password. */
-export function urlEvidenceOf(program: Program, client: Client | undefined, deadline: Deadline): Pick<DeadlineSite, 'urlEvidence'> {
+export function urlEvidenceOf(
+  program: Program,
+  client: Client | undefined,
+  deadline: Deadline,
+): Pick<DeadlineSite, 'urlEvidence' | 'urlFile'> {
   // Where only some paths lack a timeout, the URL may belong to one that has it.
   const [outcome] = client !== undefined && deadline.kind === 'none' && deadline.onSomePaths !== true ? urlOutcomes(program, client) : [];
-  return outcome?.kind === 'absent' && outcome.evidence !== undefined ? { urlEvidence: outcome.evidence } : {};
+  return outcome?.kind === 'absent' && outcome.evidence !== undefined ? { urlEvidence: outcome.evidence, urlFile: outcome.file } : {};
 }
 
 /** An injected library value counts, because the annotation `Sequelize | string` evaluates to its first type only. */

@@ -12,6 +12,8 @@ export interface UrlText {
   readonly text: string;
   /** Where it is written, for messages: `DATABASE_URL in .env.example`. */
   readonly origin: string;
+  /** Set if that is an environment file, which may be only an example. */
+  readonly file?: string | undefined;
 }
 
 const IN_CODE = 'the connection URL';
@@ -43,7 +45,7 @@ function variableOf(value: Abstract): string | undefined {
 function variableTexts(program: Program, { unit }: CallRef, name: string | undefined): readonly UrlText[] {
   if (name === undefined) return UNRESOLVED;
   const urls = environmentValues(program, unit.path, name).filter(({ text }) => text === undefined || /:\/\/|^file:|\?/.test(text));
-  return urls.length > 0 ? urls.map(({ file, text = HOLE }) => ({ text, origin: `${name} in ${file}` })) : UNRESOLVED;
+  return urls.length > 0 ? urls.map(({ file, text = HOLE }) => ({ text, origin: `${name} in ${file}`, file })) : UNRESOLVED;
 }
 
 /** `${process.env.DATABASE_URL}?sslmode=require`, `postgres://${host}/shop`. */
@@ -55,6 +57,7 @@ function templateTexts(program: Program, creation: CallRef, ref: Ref): readonly 
   const text = template.quasis.map((quasi, index) => quasi + (filled[index] ?? '')).join('');
   if (!text.startsWith(HOLE) || parts[0] === undefined) return [{ text, origin: IN_CODE }];
   return variableTexts(program, creation, variableOf(parts[0])).map((base) => ({
+    file: base.file,
     text: base.text + text.slice(1),
     origin: base.text === HOLE ? IN_CODE : `the URL built from ${base.origin}`,
   }));

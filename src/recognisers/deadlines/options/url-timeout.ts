@@ -36,7 +36,7 @@ export function timeoutInUrls(program: Program, { value, creation, operation }: 
 }
 
 /** `postgres://db/shop?statement_timeout=5000`. */
-function timeoutIn({ text, origin }: UrlText, facts: UrlTimeouts): Outcome | undefined {
+function timeoutIn({ text, origin, file }: UrlText, facts: UrlTimeouts): Outcome | undefined {
   const [address = '', query = '', ...more] = text.split('?');
   const isSupported = address === HOLE || facts.schemes.some((scheme) => address.startsWith(`${scheme}://`));
   if (!isSupported || more.length > 0 || text.includes('#')) return undefined;
@@ -53,7 +53,7 @@ function timeoutIn({ text, origin }: UrlText, facts: UrlTimeouts): Outcome | und
   });
   if (mayHideTimeout || !isComplete(address)) return undefined;
   const disabled = facts.parameters.find(({ name }) => parameters.get(name) === '0');
-  return { kind: 'absent', evidence: disabled ? `${origin} sets ${disabled.name} to 0` : `${origin} sets no query timeout` };
+  return { kind: 'absent', file, evidence: disabled ? `${origin} sets ${disabled.name} to 0` : `${origin} sets no query timeout` };
 }
 
 /** The query parameters. `options=-c statement_timeout=5s` is expanded to `statement_timeout=5000`. */

@@ -7,7 +7,7 @@ import { isUnresolvedValue } from '../../../models/settings/index.ts';
 import { dependsOnError } from '../conditions/error-dependence.ts';
 import { OPTION_SELECTS_DELAY, selectedByOption, stringComparison } from './choice-shape.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
-import { DELAY_FROM_ATTEMPT, grows, serverShape, unknownShape, worstShape, type Shape } from './shape.ts';
+import { DELAY_FROM_ATTEMPT, grows, serverShape, unknownShape, withPlainBranch, worstShape, type Shape } from './shape.ts';
 import { steppedShape, type DelayStep } from './stepped-shape.ts';
 
 /** The callee's file, with the arguments of the call. */
@@ -26,9 +26,9 @@ export function functionShape(context: ShapeContext, call: CallRef, fn: Function
   if (facts === undefined || frame === undefined) return unknownShape('the delay is computed recursively');
   if (facts.body.length === 0) return unknownShape(`${facts.name ?? 'the function'} has no body here`);
   const scope = { unit: fn.unit, frame };
-  const stepsOf = (returns: readonly Return[]): DelayStep[] =>
+  const stepsOf = (returns: readonly Return[]): (DelayStep & { readonly duration: Ref })[] =>
     returns.flatMap(({ value, ...position }) =>
-      value === undefined ? [] : [{ shape: context.shapeOf({ ...scope, id: value }), ...position }],
+      value === undefined ? [] : [{ shape: context.shapeOf({ ...scope, id: value }), duration: { ...scope, id: value }, ...position }],
     );
   const shapesOf = (returns: readonly Return[]): Shape[] => stepsOf(returns).map(({ shape }) => shape);
 
@@ -42,9 +42,16 @@ export function functionShape(context: ShapeContext, call: CallRef, fn: Function
   const reachable = reachableReturns(context, scope, allReturns);
   const conditions = conditionsOf(scope, reachable);
   const hasSeveralResults = reachable.filter(({ value }) => value !== undefined).length > 1;
-  return hasSeveralResults && conditions.some((test) => dependsOnIteration(context, test))
-    ? steppedShape({ ...scope, shapeOf: context.shapeOf }, stepsOf(reachable))
-    : combineReturns(context, shapesOf(reachable), conditions);
+  const steps = stepsOf(reachable);
+  const isStepped = hasSeveralResults && conditions.some((test) => dependsOnIteration(context, test));
+  const whole = isStepped
+    ? steppedShape({ ...scope, shapeOf: context.shapeOf }, steps)
+    : combineReturns(
+        context,
+        steps.map(({ shape }) => shape),
+        conditions,
+      );
+  return withPlainBranch(whole, steps);
 }
 
 /** The conditions that select among the returned values. */

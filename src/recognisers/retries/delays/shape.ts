@@ -1,4 +1,5 @@
 /** The shape of a delay says how the delay changes from one attempt to the next. This file defines shapes and their arithmetic. */
+import type { Ref } from '../../../link/values/index.ts';
 
 export interface Shape {
   /** 'other' is any growth that is neither linear nor exponential, such as a list of delays. */
@@ -23,6 +24,8 @@ export interface Shape {
   readonly absent?: boolean;
   /** One alternative is fixed, and another grows without jitter. */
   readonly mixed?: boolean;
+  /** The duration of the alternative that has no jitter, if another has. */
+  readonly plainBranch?: Ref | undefined;
   /** If the growth is unknown, the reason. */
   readonly growthUnknown?: string | undefined;
   /** If it is unknown whether the delay is random, the reason. */
@@ -71,10 +74,18 @@ export function worstShape(alternatives: readonly Shape[]): Shape {
   return relevant?.reduce(worseOf) ?? unknownShape('nothing is awaited');
 }
 
+const lacksJitter = (shape: Shape): boolean => !shape.random && shape.jitterUnknown === undefined;
+
+/** Marks the shape of a helper's branches with the one that has no jitter: `if (busy) return random(delay); return 3000;`. */
+export function withPlainBranch(whole: Shape, branches: readonly { readonly shape: Shape; readonly duration?: Ref | undefined }[]): Shape {
+  if (!lacksJitter(whole) || !branches.some(({ shape }) => shape.random)) return whole;
+  const plain = branches.find(({ shape }) => lacksJitter(shape) && !shape.fromServer && !isZero(shape));
+  return { ...whole, plainBranch: plain?.shape.plainBranch ?? plain?.duration };
+}
+
 function worseOf(a: Shape, b: Shape): Shape {
   const [slower, faster] = GROWTH_RANK[b.growth] < GROWTH_RANK[a.growth] ? [b, a] : [a, b];
   const onlyOneGrows = grows(faster) && !grows(slower);
-  const lacksJitter = (shape: Shape): boolean => !shape.random && shape.jitterUnknown === undefined;
   const isJitterRuledOut = !a.random && !b.random && (lacksJitter(a) || lacksJitter(b));
   return {
     growth: slower.growth,

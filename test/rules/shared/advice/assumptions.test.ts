@@ -95,7 +95,7 @@ it.each<[string, string, string, RegExp]>([
       try { await stripe.subscriptions.cancel(subscriptionId); } catch (error) { console.error(error); }
       await pool.query('DELETE FROM members WHERE id = $1', [id]);
     }`,
-    /If the provider does not know it/,
+    /must stay stored until the provider has ended it.*"A failed cancellation"/,
   ],
   [
     'a request under a lock to an unknown receiver',

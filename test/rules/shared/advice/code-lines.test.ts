@@ -54,18 +54,18 @@ it('the printed MongoDB update clears the finding on a lock', async () => {
   expect(await locked(code)).toEqual([]);
 });
 
-it.each([
-  ["cron.schedule('0 * * * *', pay)", true],
-  ["new Worker('payouts', pay)", false],
-])('the fix for %s speaks of a period: %s', async (runner, expected) => {
-  const fixes = await fixesOf(`${runner}; async function pay() {
+it.each(["cron.schedule('0 * * * *', pay)", "new Worker('payouts', pay)"])(
+  'the fix for %s says where the key goes, and is no recipe',
+  async (runner) => {
+    const fixes = await fixesOf(`${runner}; async function pay() {
     const { rows } = await pool.query('SELECT id, amount FROM payouts WHERE NOT paid');
     for (const { id, amount } of rows) {
       await stripe.transfers.create({ amount });
       await pool.query('UPDATE payouts SET paid = true WHERE id = $1', [id]);
     } }`);
-  expect(fixes.map((fix) => [fix.startsWith(codeLines.keyOption.text), fix.includes('period')])).toEqual([[true, expected]]);
-});
+    expect(fixes).toEqual([expect.stringMatching(/^Each payment must .*period.*`idempotencyKey`.*See "A job with a stored row/)]);
+  },
+);
 
 it.each([
   ['await wallets.findOne({ id })', 'wallets.updateOne({ id }, { $set: next })'],

@@ -33,9 +33,9 @@ async function fixesOf(code: string): Promise<readonly (string | undefined)[]> {
 it.each([
   ['route', `app.post('/drivers/:id/payout', async (req, res) => { const { id } = req.params; ${PAY_OUT} });`],
   ['schedule', `const id = 1; cron.schedule('0 * * * *', async () => { ${PAY_OUT} });`],
-] as const)('a %s that pays a balance is told to pay the open rows, and where to see that', async (kind, code) => {
+] as const)('a %s that pays a balance is told what must hold, and where to see that', async (kind, code) => {
   const [fix] = await fixesOf(code);
-  expect(fix).toContain('pay every row that is still open, even if the balance is now 0');
+  expect(fix).toMatch(/^Each payment must be made once.*or block another/);
   expect(fix).toContain(moneyExamples[kind].text);
 });
 
