@@ -2,7 +2,7 @@ import type { ESLint } from 'eslint';
 import { MOVES } from '../../src/contexts/index.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
 import type { Judgement } from '../../rules/shared/core/finding.ts';
-import { briefOf } from '../../rules/shared/advice/message-parts.ts';
+import { briefOf, messageFor } from '../../src/eslint/brief.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
 import { judgeOpen } from './judge-open.ts';
@@ -52,7 +52,7 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts, { p
     .map(({ rule, location: { path, start, end }, ...words }): Shown => ({
       path,
       rule,
-      message: briefOf(words),
+      message: messageFor(briefOf({ ...words, location: { path, start, end } })),
       span: `${start.line}:${start.column}-${end.line}:${end.column}`,
     }));
   const inCli = new Set(cli.map(keyOf));

@@ -1,6 +1,6 @@
 import { rules } from '../../rules/registry.ts';
 import type { Judgement } from '../../rules/shared/core/finding.ts';
-import { briefOf } from '../../rules/shared/advice/message-parts.ts';
+import { briefOf, messageFor } from '../../src/eslint/brief.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { createFileHost } from '../../src/discover/index.ts';
 import { judge, World, type ChosenRule } from '../../src/engine/index.ts';
@@ -49,8 +49,11 @@ export class Explainer {
 
   #shows({ path, line, column, ...place }: Place, world: World): boolean {
     return judge(world.sites(path), this.#chosen).some(
-      ({ rule, location: { start }, ...words }) =>
-        rule === place.rule && briefOf(words) === place.message && start.line === line && start.column === column,
+      ({ rule, location, ...words }) =>
+        rule === place.rule &&
+        messageFor(briefOf({ ...words, location })) === place.message &&
+        location.start.line === line &&
+        location.start.column === column,
     );
   }
 

@@ -1,1 +1,1 @@
-export { suggestionFor, type EditSettings } from './suggestion.ts';
+export { editFor, suggestionFor, type Edit, type EditSettings } from './suggestion.ts';

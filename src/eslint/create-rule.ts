@@ -1,7 +1,8 @@
 import { RuleCreator } from '@typescript-eslint/utils/eslint-utils';
 import type { JSONSchema, TSESLint } from '@typescript-eslint/utils';
-import type { Message, Rule } from '../../rules/shared/core/define-rule.ts';
+import type { Rule } from '../../rules/shared/core/define-rule.ts';
 import type { Suggestion } from '../link/index.ts';
+import { messageFor } from './brief.ts';
 import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { visibleData } from './message-data.ts';
@@ -16,7 +17,11 @@ export type RuleModule = TSESLint.RuleModule<string, Options>;
 /** Message of the suggestions; no rule has one of this name. */
 const EDIT = 'edit';
 
-const BLANKET_DISABLE = 'Line {{line}}: {{message}} To accept this finding, name its rule in the eslint-disable comment.';
+/** The templates that add words to a finding's message. */
+const FRAMES: Readonly<Record<string, string> & Record<'blanketDisable' | 'finding', string>> = {
+  blanketDisable: 'Line {{line}}: {{message}} To accept this finding, name its rule in the eslint-disable comment.',
+  finding: '{{message}} ({{severity}}, {{rule}})',
+};
 
 const create = RuleCreator((id) => pageUrl(`rules/${id}/index.md`));
 
@@ -27,7 +32,7 @@ export function createRule(rule: Rule): RuleModule {
     meta: {
       type: 'problem',
       docs: { description: rule.description },
-      messages: { ...messagesOf(rule), [EDIT]: '{{title}}', blanketDisable: BLANKET_DISABLE, ...UNUSABLE_INPUT },
+      messages: { ...messagesOf(rule), [EDIT]: '{{title}}', blanketDisable: FRAMES.blanketDisable, ...UNUSABLE_INPUT },
       hasSuggestions: true,
       schema: [asDraft4(rule.options.schema)],
       // The rule knows its defaults: written here they would hide what the settings file says.
@@ -44,7 +49,7 @@ export const belowThresholdRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Show findings whose severity does not fail the run.', url: pageUrl('docs/eslint.md') },
-    messages: { finding: '{{message}} ({{severity}}, {{rule}})', [EDIT]: '{{title}}', ...UNUSABLE_INPUT },
+    messages: { finding: FRAMES.finding, [EDIT]: '{{title}}', ...UNUSABLE_INPUT },
     hasSuggestions: true,
     schema: [],
   },
@@ -68,16 +73,14 @@ function asDraft4(schema: object): JSONSchema.JSONSchema4 {
   return JSON.parse(JSON.stringify(schema), revive) as JSONSchema.JSONSchema4;
 }
 
-/** The templates of `briefOf`. ESLint fills in `{{name}}`, where our own messages have `{name}`. */
 function messagesOf({ messages }: Rule): Record<string, string> {
-  const written = Object.entries<Message>(messages).map(([id, { what }]) => [id, `${what} {fix}`.replace(/\{(\w+)\}/g, '{{$1}}')] as const);
-  return Object.fromEntries(written);
+  return Object.fromEntries(Object.keys(messages).map((id) => [id, '{{message}}']));
 }
 
-function report(context: RuleContext, { messageId, data, location: { start, end }, suggestion }: Report): void {
+function report(context: RuleContext, { messageId, brief, data, location: { start, end }, suggestion }: Report): void {
   context.report({
     messageId,
-    data: visibleData(data),
+    data: visibleData({ ...data, message: messageFor(brief, FRAMES[messageId]) }),
     loc: { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } },
     suggest: suggestions(suggestion),
   });

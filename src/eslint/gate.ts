@@ -15,8 +15,8 @@ export function gatedReports(found: readonly Report[], disabled: readonly Disabl
 }
 
 function asWarning(report: Report): Report {
-  const { message, rule, severity } = report;
-  return { ...report, rule: BELOW_THRESHOLD, messageId: 'finding', data: { message, rule, severity } };
+  const { rule, severity } = report;
+  return { ...report, rule: BELOW_THRESHOLD, messageId: 'finding', data: { rule, severity } };
 }
 
 /** `check` ignores an `eslint-disable` that names no rule. ESLint shows such a finding only ahead of the disabled range. */
@@ -25,6 +25,6 @@ function outside(disabled: readonly DisabledRange[], report: Report, line = repo
   if (range === undefined) return report;
   const start = { ...report.location.start, line: range.start.line, column: 0 };
   const location = { ...report.location, start, end: start };
-  const data = { message: report.message, line: String(line) };
+  const data = { line: String(line) };
   return outside(disabled, { ...report, location, messageId: 'blanketDisable', data }, line);
 }

@@ -3,6 +3,8 @@ import type { Hotspot } from '../../rules/shared/core/finding.ts';
 import { rules as registry } from '../../rules/registry.ts';
 import { chooseRules } from '../engine/index.ts';
 import { PLUGIN_PREFIX, ruleIdOf } from '../settings/index.ts';
+import { asArgument } from '../report/index.ts';
+import { messageFor, pointerTo } from './brief.ts';
 import type { RuleModule } from './create-rule.ts';
 import { analysisWith, reportsOf } from './file-analysis.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
@@ -20,6 +22,7 @@ interface Options {
   readonly project?: boolean;
 }
 
+const TEMPLATE = '{{message}} ({{rule}})';
 const RULE_IDS = registry.map(({ id }) => id);
 const RULE_NAMES = [...RULE_IDS, ...RULE_IDS.map((id) => PLUGIN_PREFIX + id)];
 
@@ -28,7 +31,7 @@ export const hotspotsRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Show hotspots: suspicious code that the rules cannot decide.', url: `${pageUrl('docs/fix.md')}#hotspots` },
-    messages: { hotspot: '{{question}} ({{rule}})', ...UNUSABLE_INPUT },
+    messages: { hotspot: TEMPLATE, ...UNUSABLE_INPUT },
     schema: [
       {
         type: 'object',
@@ -45,10 +48,14 @@ export const hotspotsRule: RuleModule = {
     const options: Options = context.options[0] ?? {};
     const shared = options.project === true ? analysisWith(HOTSPOTS, {}, context) : undefined;
     return onProgram(HOTSPOTS, context, () => {
-      for (const { rule, question, location } of hotspotsFor(context, options, shared?.given ?? {})) {
+      for (const { rule, question, observation, note = '', location } of hotspotsFor(context, options, shared?.given ?? {})) {
         const { start, end } = location;
         const loc = { start: { line: start.line, column: start.column - 1 }, end: { line: end.line, column: end.column - 1 } };
-        context.report({ messageId: 'hotspot', data: visibleData({ question, rule }), loc });
+        const pointer = pointerTo(`check ${asArgument(location.path)} --show hotspots`);
+        const seen = observation !== undefined && question.startsWith(observation) ? observation : question;
+        const head = `${note.replaceAll(/\p{Cc}/gu, ' ')} ${seen}`.trim();
+        const message = messageFor({ head, endings: [question.slice(seen.length).trim(), pointer] }, TEMPLATE);
+        context.report({ messageId: 'hotspot', data: visibleData({ message, rule }), loc });
       }
     });
   },
@@ -58,7 +65,7 @@ function hotspotsFor(
   context: LintContext,
   { rules: names = RULE_IDS, project = false }: Options,
   given: Setup['given'],
-): readonly Hotspot[] {
+): readonly (Hotspot & { readonly note?: string })[] {
   const rules = names.map(ruleIdOf);
   const file = lintedFile(context);
   const setup = setupOf(given, context.settings, file);
@@ -75,9 +82,7 @@ function hotspotsFor(
   // The rules of `check` decide what is left to ask, even those that ESLint's config does not show.
   const all = { ...Object.fromEntries(chosen.map(({ rule }) => [rule.id, {}])), ...setup.given };
   const wanted = rules.filter((id) => id in all);
-  return hotspotsInProject({ file, setup: { ...setup, given: all, project } }, wanted).map(({ note, ...hotspot }) =>
-    note === undefined ? hotspot : { ...hotspot, question: `${hotspot.question} ${note.replaceAll(/\p{Cc}/gu, ' ')}` },
-  );
+  return hotspotsInProject({ file, setup: { ...setup, given: all, project } }, wanted);
 }
 
 function hasFindingOnLine({ rule, location: { start } }: Hotspot, context: LintContext): boolean {

@@ -1,9 +1,8 @@
 import type { Judgement, Severity } from '../../rules/shared/core/finding.ts';
-import { briefOf } from '../../rules/shared/advice/message-parts.ts';
-import { adviceOf } from '../base/advice.ts';
-import { suggestionFor } from '../edit/index.ts';
+import { editFor } from '../edit/index.ts';
 import { baselineAt, suppressionsIn, withoutBaselined } from '../engine/index.ts';
 import type { Suggestion } from '../link/index.ts';
+import { briefOf, explainFindingAt, titleFor, type Brief } from './brief.ts';
 import type { Setup } from './lint-settings.ts';
 import { isWholeSource, type LintedFile } from './linted-file.ts';
 import { LocalAnalysis } from './local-analysis.ts';
@@ -17,9 +16,10 @@ export interface Question {
 
 export interface Report extends Pick<Judgement, 'rule' | 'location'> {
   readonly severity: Severity;
-  readonly message: string;
+  readonly brief: Brief;
   readonly messageId: string;
-  readonly data: NonNullable<Judgement['data']>;
+  /** The values of its template, besides the message. */
+  readonly data: Readonly<Record<string, string>>;
   readonly suggestion: Suggestion | undefined;
   readonly isBaselined: boolean;
   /** The command line accepts it because of an `eslint-disable` or `oxlint-disable` comment. */
@@ -45,13 +45,13 @@ export function answer(question: Question): readonly Report[] {
     .filter((judgement) => suppressions.of(judgement) === undefined)
     .map((judgement) => {
       const { rule, location, severity = 'high', messageId = '' } = judgement;
-      const whyAgain = fresh.get(judgement);
-      const ending = whyAgain === undefined ? '' : ` ${whyAgain}`;
-      const message = briefOf(judgement) + ending;
-      const data = { ...judgement.data, fix: adviceOf(judgement) + ending };
-      const suggestion = suggestionFor(judgement, buffer.text, local.settings);
+      // The command line reads no component, and no block of a processor.
+      const command = isWholeSource(question.file) ? explainFindingAt(location) : `explain ${rule} --full`;
+      const brief = briefOf(judgement, command, fresh.get(judgement));
+      const edit = editFor(judgement, buffer.text, local.settings);
+      const suggestion = edit && { title: titleFor(edit, command), replacements: edit.replacements };
       const isDisabled = withLinters.of(judgement) !== undefined;
-      return { rule, location, severity, message, messageId, data, suggestion, isDisabled, isBaselined: !fresh.has(judgement) };
+      return { rule, location, severity, brief, messageId, data: {}, suggestion, isDisabled, isBaselined: !fresh.has(judgement) };
     });
 }
 

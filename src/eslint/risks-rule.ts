@@ -1,6 +1,7 @@
 /** Shows the risks of `design-review.yml` at their cited code. */
 import type { ListedRisk } from '../../checklist/index.ts';
-import { RISKS_RULE, riskText } from '../report/index.ts';
+import { RISKS_RULE, riskSentences, riskText } from '../report/index.ts';
+import { messageFor, pointerTo } from './brief.ts';
 import type { RuleModule } from './create-rule.ts';
 import { setupOf } from './lint-settings.ts';
 import { lintedFile } from './linted-file.ts';
@@ -16,7 +17,7 @@ export const risksRule: RuleModule = {
   meta: {
     type: 'suggestion',
     docs: { description: 'Show the risks that reviewers recorded in design-review.yml.', url: pageUrl('docs/review.md') },
-    messages: { risk: '{{text}} ({{label}})', ...UNUSABLE_INPUT },
+    messages: { risk: '{{message}} ({{label}})', ...UNUSABLE_INPUT },
     schema: [],
   },
   create(context) {
@@ -26,7 +27,10 @@ export const risksRule: RuleModule = {
       const { text, lines } = context.sourceCode;
       const file = lintedFile(context);
       for (const risk of risksInFile({ file, setup: setupOf({}, context.settings, file) }, text)) {
-        const data = visibleData({ text: riskText(risk), label: labelOf(risk) });
+        const [title = ''] = riskSentences(risk);
+        const label = labelOf(risk);
+        const endings = [riskText(risk).slice(title.length + 1), pointerTo('check --show risks')];
+        const data = visibleData({ message: messageFor({ head: title, endings }, `{{message}} (${label})`), label });
         // Its places in this file are lost, so the report is about the file and underlines no code.
         if (risk.places.length === 0) context.report({ messageId: 'risk', data, loc: { start: FILE_START, end: FILE_START } });
         // Only the first line of a range is marked, so that a long one does not hide other reports.

@@ -1,3 +1,3 @@
 export { productAtHost, productNamed } from './libraries/index.ts';
 export { countCallers, exposureOf } from './side-effects/index.ts';
-export { unresolvedCallsIn } from './calls/index.ts';
+export { helperCallsIn, unresolvedCallsIn, type HelperCall } from './calls/index.ts';

@@ -17,7 +17,7 @@ const KEYED = "axios.post('https://vms.internal/assignVM', { size }, { headers: 
 const PUT = "axios.put('https://vms.internal/vm', { size })";
 const REFUND = "axios.post('https://wallet.internal/refunds', { uid }, { timeout: 5000 })";
 const KEYLESS = 'check its outcome before you retry';
-const PRINTED = ['PgBouncer', 'bulk statement', 'long poll', 'sent again', 'whose id you lose', 'may block'];
+const PRINTED = ['PgBouncer', 'bulk statement', 'long poll', 'sent again', 'blocks on it'];
 
 const inFunction = (body: string): string => `${AXIOS}export async function f(size, uid, key, all) { ${body} }`;
 
@@ -56,12 +56,9 @@ describe('the preconditions of an edit', () => {
       `import again from 'axios-retry';\n${inFunction(`await ${POST};`)}\nagain(axios, { retryCondition: () => true, shouldResetTimeout: true });`,
     ],
     [KEYLESS, inFunction(`for (;;) { const key = crypto.randomUUID(); try { return await ${KEYED}; } catch {} }`)],
-    ['whose id you lose', inFunction(`const response = await ${POST}; return response.data.server.id;`)],
-    ['whose id you lose', inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
-    [
-      'whose id you lose',
-      inFunction("const { id } = await (await fetch('https://vms.internal/vms', { method: 'POST' })).json(); return id;"),
-    ],
+    [KEYLESS, inFunction(`const response = await ${POST}; return response.data.server.id;`)],
+    [KEYLESS, inFunction(`const go = () => ${POST}; return go().then(({ data }) => data.vm_id);`)],
+    [KEYLESS, inFunction("const { id } = await (await fetch('https://vms.internal/vms', { method: 'POST' })).json(); return id;")],
     [KEYLESS, inFunction(`return (await ${POST}).data.valid;`)],
     [KEYLESS, inFunction(`try { await ${POST}; } catch { await ${REFUND}; }`)],
     [KEYLESS, inFunction("await axios.post('https://bank.internal/shipments', { orderId: uid });")],
@@ -77,7 +74,7 @@ describe('the preconditions of an edit', () => {
     [KEYLESS, inFunction(`return (await ${KEYED}).data.id;`)],
     [KEYLESS, inFunction("return (await axios.post('https://vms.internal/search', { size })).data.id;")],
     [KEYLESS, `${AXIOS}const api = axios.create();\nexport const f = () => [api.get('/a'), api.delete('/b')];`],
-    ['may block', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
+    ['blocks on it', `${REDIS}import { consume } from 'some-queue';\nconsume({ client });`],
   ])('warns of %s: %s', async (word, source) => {
     const { findings } = await checkJson(service({ 'a.ts': source }, { fallacies: { suggestedTimeout: 5000 } }));
     const finding = findings.find(({ rule }) => rule.endsWith('timeout'));
@@ -159,9 +156,9 @@ describe('the preconditions of an edit', () => {
     const config: Linter.Config = { plugins: { fallacies: plugin }, rules: { 'fallacies/require-timeout': 2 } };
     const [problem] = new Linter({ cwd }).verify(UPLOAD, config, join(cwd, 'a.js'));
     expect(problem?.message).not.toContain('A timeout can cut a healthy upload');
-    expect(problem?.suggestions?.[0]?.desc).toMatch(/Unsafe: .*A timeout can cut a healthy upload/);
+    expect(problem?.suggestions?.[0]?.desc).toMatch(/ Unsafe: see `fallacies explain --finding a\.js:\d+`\.$/);
     const [exported] = new Linter({ cwd }).verify(POOL, config, join(cwd, 'b.js'));
-    expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: If this pool runs transactions/);
+    expect(exported?.suggestions?.[0]?.desc).toMatch(/^Write query_timeout.*Unsafe: see /);
   });
 });
 

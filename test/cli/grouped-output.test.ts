@@ -72,7 +72,7 @@ describe('wrapping', () => {
   it.each(['check --long', 'explain --file src/a.ts', 'explain --finding src/a.ts:2'])('fits %s to the terminal', async (command) => {
     const text = await output(command.split(' '), files, narrow);
     // What is meant to be copied stays on one line.
-    expect(widest(text.replace(/^.*(?:npx --no-install|fallacies-ignore).*$/gm, ''))).toBeLessThanOrEqual(50);
+    expect(widest(text.replace(/^```ts[^]*?^```|^.*(?:npx --no-install|fallacies-ignore).*$/gm, ''))).toBeLessThanOrEqual(50);
     expect(text.replace(/\s+/g, ' ')).toMatch(/waits a fixed 2 s .+ up to a cap/);
   });
 

@@ -31,10 +31,10 @@ describe('missing timeouts in the terminal', () => {
 
   it('print a further fault once, and its caution with the place that it concerns', async () => {
     const call = (name: string, options: string) =>
-      `export const ${name} = async () => (await (await fetch('https://api.acme.dev/a', { ${options} })).json()).id;\n`;
+      `export const ${name} = async () => (await (await fetch('https://bank.acme.dev/v1/charges', { ${options} })).json()).id;\n`;
     const output = await run(service({ 'a.js': call('get', 'timeout: 6000') + call('add', "method: 'POST', timeout: 6000") }), 'check');
     expect(output.match(/^ {2}plus /gm)).toHaveLength(1);
-    expect(output.match(/.*\n.*A timed-out write/g)).toEqual([expect.stringMatching(/also a\.js:2:\d+\n +Note on this place: /)]);
+    expect(output.match(/.*\n.*A timed-out payment/g)).toEqual([expect.stringMatching(/also a\.js:2:\d+\n +Note on this place: /)]);
   });
 
   it('are one entry if only the position of the argument or the hint on the duration differs', async () => {

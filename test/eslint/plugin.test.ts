@@ -19,7 +19,8 @@ describe('the plugin', () => {
     expect(plugin.rules[rule.id]?.meta).toMatchObject({
       type: 'problem',
       docs: { description: rule.description, url: new URL(`../../rules/${rule.id}/index.md`, import.meta.url).href },
-      schema: [rule.options.schema],
+      // ESLint's schemas are of draft 4.
+      schema: [JSON.parse(JSON.stringify(rule.options.schema).replace('"exclusiveMinimum":0', '"minimum":0,"exclusiveMinimum":true'))],
       hasSuggestions: true,
     });
   });

@@ -3,6 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { RULE_PHRASES } from '../../checklist/risks/risk-wording.ts';
 import { fill } from '../../rules/shared/core/define-rule.ts';
 import { rulesSharingCauses } from '../../rules/shared/core/one-cause.ts';
+import { adviceOf } from '../../src/base/advice.ts';
+import { editFor } from '../../src/edit/index.ts';
+import { briefOf, explainFindingAt, messageFor, titleFor } from '../../src/eslint/brief.ts';
 import { hasRow } from '../safeguards/table/index.ts';
 import { readCases } from '../support/cases.ts';
 import { fixturesWithCautions } from '../support/cautions.ts';
@@ -17,9 +20,11 @@ const rules = [...new Set(cases.map(({ rule }) => rule))];
 /** Milliseconds, or an option that takes seconds. A line number follows its colon directly, and does not count. */
 const DURATION = /(?<![\w.:])\d{3,}\b|(?:: |=|or else )\d/;
 
-/** An expired signal keeps its duration, and only moves. */
+/** An expired signal keeps its duration, and only moves. One who turned the timeout off may need a long one. */
 const advisesTimeout = (rule: string, messageId?: string): boolean =>
-  ['require-timeout', 'no-ineffective-timeout'].includes(rule) && messageId !== 'expiredSignal';
+  ['require-timeout', 'no-ineffective-timeout'].includes(rule) && messageId !== 'expiredSignal' && messageId !== 'disabled';
+
+const wordCount = (text: string) => text.split(/\s+/).length;
 
 describe('fixtures of the rules', () => {
   const printed = new Map<string, readonly Wording[]>();
@@ -51,6 +56,17 @@ describe('fixtures of the rules', () => {
       withoutNumber.map(({ fix }) => fix),
       'timeout fixes without a number to start from',
     ).toEqual([]);
+    for (const finding of findings) {
+      const command = explainFindingAt(finding.location);
+      const message = messageFor(briefOf(finding));
+      const pointer = `See \`npx --no-install fallacies ${command}\`.`;
+      expect([`${finding.what} ${adviceOf(finding)}`, `${finding.what} ${finding.why} ${pointer}`]).toContain(message);
+      expect(wordCount(message), message).toBeLessThanOrEqual(45);
+      const edit = editFor(finding, fixture.files.get(finding.location.path), {});
+      const title = edit ? titleFor(edit, command) : '';
+      expect(wordCount(title), title).toBeLessThanOrEqual(15);
+      expect(title.includes('Unsafe:'), title).toBe(edit?.reason !== undefined);
+    }
     const withoutTwin = judgements.filter(({ verdict, rule, reason }) => verdict === 'holds' && !hasRow(rule, reason));
     expect(
       withoutTwin.map(({ rule, reason = '' }) => `${rule}: ${reason}`),

@@ -128,7 +128,7 @@ describe('explain PACKAGE', () => {
   it('lifts only what the entry describes', async () => {
     const files = await declared(using('{ open }', 'const all = open({ timeout: 900 }); await all.upsert({}); await all.publish({});'));
     expect(reassuring(await reviewOf(files), '1.1 2.6 3.1 3.8 3.9 6.5')).toEqual(['1.1']);
-    expect((await explain(files)).stdout).toMatch(/already describe it.*remain a blind spot/s);
+    expect((await explain(files)).stdout).toMatch(/needs no new "clients" entry.*remain a blind spot/s);
   });
 
   it.each([

@@ -32,11 +32,6 @@ export function wordsOf({ message = '', what, why, fix, notes, tags }: Partial<W
   return { message, ...parts, ...(notes && tags && { notes, tags }) };
 }
 
-/** For an editor: what is wrong, and the fix with all of its notes. */
-export function briefOf({ message = '', what, fix, notes = [] }: Partial<Worded>): string {
-  return what === undefined ? message : [what, fix, ...notes].join(' ');
-}
-
 /** The same message, with a label before its first part. */
 export function labelled(label: string, source: Partial<Worded>): Worded {
   const words = wordsOf(source);

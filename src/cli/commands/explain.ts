@@ -32,7 +32,7 @@ export function addExplain(program: Command, given: Session): void {
     .command('explain')
     .description('explain a rule, a checklist item, a library, a finding or a file')
     .argument('[name]', 'a rule, guideline, item, kind of risk or hotspot, package, file or file:line; with --finding, a path to search')
-    .option('--finding <id>', 'show all evidence for a finding, given its fingerprint or file:line')
+    .option('--finding <id>', 'show the evidence, fix and worked example of a finding, given its fingerprint or file:line')
     .addOption(new Option('--file <path>', 'show how a file was classified, and every verdict in it').conflicts('finding'))
     .option('--full', "print a rule's whole page, or all versions of a library")
     .addOption(outputOption())

@@ -25,7 +25,7 @@ export function draftClients(uses: readonly PackageUse[]): readonly string[] {
     const calls = uses.filter(({ module, path }) => module === use.module && exportName(path) === name);
     const writes = is === 'client' ? writingMethodsOf(draft, uses).filter((method) => !drafts.has(`${use.module} ${method}`)) : [];
     return [
-      ...linesOf(draft, [...(is === 'remote-call' ? effectField(calls) : []), ...fieldsOf(draft, calls)]),
+      ...linesOf(draft, [...(is === 'remote-call' ? [effectField(calls)] : []), ...fieldsOf(draft, calls)]),
       ...writes.flatMap((method) => linesOf({ name: method, is: 'remote-call', use }, ['effect: write # assumed'])),
     ];
   });
@@ -36,10 +36,10 @@ function linesOf({ name, is, use }: Draft, fields: readonly string[]): readonly 
   return [`  - module: ${JSON.stringify(use.module)}`, ...all.map((field) => `    ${field}`)];
 }
 
-/** An entry ends what the rules presume about a call, so it has to state the same. */
-function effectField(calls: readonly PackageUse[]): readonly string[] {
-  const effect = ['write', 'read'].find((one) => calls.some((call) => call.effect === one));
-  return effect === undefined ? [] : [`effect: ${effect} # assumed`];
+/** An entry ends what the rules presume about a call, and without an effect no retry of it is reported. */
+function effectField(calls: readonly PackageUse[]): string {
+  const isRead = calls.some(({ effect }) => effect === 'read') && !calls.some(({ effect }) => effect === 'write');
+  return `effect: ${isRead ? 'read' : 'write'} # assumed; is it read, idempotent or write?`;
 }
 
 function writingMethodsOf({ name, use: { module } }: Draft, uses: readonly PackageUse[]): readonly string[] {

@@ -40,9 +40,10 @@ export async function explainFile(given: string, { io, engine }: Session): Promi
   const lockHelpers = provenance?.world.lockHelpers(file.path) ?? [];
   const clientCalls = provenance?.judged.find(({ path }) => path === file.path)?.sites.clientCalls ?? [];
   const unresolvedCalls = provenance?.world.unresolvedCalls(file.path) ?? [];
+  const helperCalls = provenance?.world.helperCalls(file.path) ?? [];
   const presets = new Map(rules.filter(({ preset }) => preset !== 'recommended').map(({ id, preset }) => [id, preset]));
   const verdicts = toFileVerdicts(
-    { file, judgements, findings, presets, lockHelpers, hotspots, clientCalls, unresolvedCalls },
+    { file, judgements, findings, presets, lockHelpers, hotspots, clientCalls, helperCalls, unresolvedCalls },
     { colours: wantsColours(io), width },
   );
   const unused = describeUnused(provenance?.unusedIn(file.path));

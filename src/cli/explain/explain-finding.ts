@@ -10,7 +10,8 @@ import type { Session } from '../session.ts';
 import { terminalWidth } from '../terminal-width.ts';
 import { startsAt, typedPlace } from '../typed-place.ts';
 import { explainImportedVersions } from './explain-versions.ts';
-import { wrapOutline } from './wrap-prose.ts';
+import { workedExample } from './worked-example.ts';
+import { wrapMarkdown, wrapOutline } from './wrap-prose.ts';
 
 /** Shorter beginnings of a fingerprint name too much. */
 const shortest = 6;
@@ -24,16 +25,19 @@ export async function explainFinding(wanted: string, given: readonly string[], {
   const isMeant = matcher(wanted);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const analysis = await analyse({ ...selection, contexts: CONTEXTS, preset: 'all', reportCalls: true, onProgress: progress.tell });
+  const asked = { ...selection, contexts: CONTEXTS, reportCalls: true, onProgress: progress.tell };
+  const usual = await analyse({ ...asked, preset: 'all' });
+  // ESLint's config, which this command does not read, may have the stricter options.
+  const analysis = usual.findings.some(isMeant) ? usual : await analyse({ ...asked, preset: 'strict' });
   await progress.clear();
   const { findings } = analysis;
   const meant = findings.filter(isMeant);
   if (meant.length === 0)
     throw new InputError(
-      `there is no finding '${wanted}' in ${String(findings.length)} findings; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12`,
+      `there is no finding '${wanted}' in ${String(findings.length)} findings; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12 in a saved file`,
     );
   const options = { colours: wantsColours(io), width: terminalWidth(io), source: sourceReader(selection.root) };
-  const chains = meant.map((finding) => toChain(finding, options)).join('\n');
+  const chains = meant.map((finding) => toChain(finding, options) + wrapMarkdown(workedExample(finding), options.width)).join('\n');
   const paths = meant.flatMap((finding) => [finding, ...finding.related]).map(({ location }) => location.path);
   await io.stdout.write(chains + wrapOutline(explainImportedVersions(analysis, paths), options.width));
 }

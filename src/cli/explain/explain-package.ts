@@ -63,12 +63,19 @@ function describeEntries(uses: readonly PackageUse[]): readonly (readonly string
   const entries = draftClients(uses);
   if (entries.length === 0) {
     const isDeclared = uses.some(({ declaredAs }) => declaredAs !== undefined);
-    return [[isDeclared ? 'The settings already describe it.' : 'It has no call that a "clients" entry could describe.']];
+    return [
+      [
+        isDeclared
+          ? 'Its calls are recognised already, so it needs no new "clients" entry.'
+          : 'It has no call that a "clients" entry could describe.',
+      ],
+    ];
   }
   return [
     [
       'To have its calls judged, start from this in fallacies.config.yaml.',
       "Check each line against the package's source, above all the assumed ones.",
+      'Give every function or method that is unsafe to repeat "effect: write", or a retry of it may pass.',
     ],
     ['clients:', ...entries],
   ];

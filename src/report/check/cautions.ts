@@ -67,7 +67,7 @@ export function whyNewOf({ findings }: Entry): readonly string[] {
 }
 
 /** `orders.ts:12, 40 and mail.ts:7`. */
-function listOf(lines: readonly Line[], nameOf: (path: string) => string): string {
+export function listOf(lines: readonly Line[], nameOf = (path: string): string => path): string {
   const sorted = lines.toSorted((a, b) => a.path.localeCompare(b.path, 'en') || a.line - b.line);
   const files = [...groupBy(sorted, ({ path }) => path)].map(
     ([path, same]) => `${nameOf(path)}:${[...new Set(same.map(({ line }) => line))].join(', ')}`,

@@ -11,6 +11,7 @@ import { wrap } from '../wrap.ts';
 export function toChain(finding: Finding, { colours, source, width }: Pick<TerminalOptions, 'colours' | 'source' | 'width'>): string {
   const palette = createPalette(colours);
   const { location, severity, rule, related, fingerprint } = finding;
+  const editNote = (finding.suggestion ?? finding.unsafeSuggestion)?.note;
   const at = (place: Finding['location']) => `${visible(place.path)}:${String(place.start.line)}:${String(place.start.column)}`;
   const framed = (place: Finding['location']): readonly string[] => {
     const text = source(place.path);
@@ -22,6 +23,7 @@ export function toChain(finding: Finding, { colours, source, width }: Pick<Termi
     '',
     ...messageLines(finding).map((line) => wrap(visible(line), width, '  ')),
     ...(finding.unsafeSuggestion ? [wrap(`The edit needs --unsafe: ${visible(finding.unsafeSuggestion.reason)}`, width, '  ')] : []),
+    ...(editNote === undefined ? [] : [wrap(`About its edit: ${visible(editNote)}`, width, '  ')]),
     ...related.flatMap((step, index) => [
       '',
       wrap(`${String(index + 1)}. ${visible(step.message)}  ${palette.dim(at(step.location))}`, width, '   '),

@@ -24,6 +24,7 @@ export interface FileVerdicts {
   readonly lockHelpers?: readonly LockHelper[];
   readonly hotspots?: readonly Hotspot[];
   readonly clientCalls?: readonly (NamedCall & { readonly client: Located })[];
+  readonly helperCalls?: readonly (NamedCall & { readonly reaches: readonly NamedCall[] })[];
   readonly unresolvedCalls?: readonly NamedCall[];
 }
 
@@ -37,6 +38,7 @@ export function toFileVerdicts(
     lockHelpers = [],
     hotspots = [],
     clientCalls = [],
+    helperCalls = [],
     unresolvedCalls = [],
   }: FileVerdicts,
   { colours, width }: Pick<TerminalOptions, 'colours' | 'width'>,
@@ -60,6 +62,12 @@ export function toFileVerdicts(
       'Calls on clients',
       clientCalls.map((one) =>
         row(one, palette.bold('require-timeout'), visible(`\`${one.callee}\` is judged at its client, ${placeOf(one.client)}`)),
+      ),
+    ),
+    ...section(
+      'Calls through helpers. Explain their files for the verdicts there.',
+      helperCalls.map((one) =>
+        row(one, visible(`\`${one.callee}\` reaches ${one.reaches.map((call) => `\`${call.callee}\` at ${placeOf(call)}`).join(', ')}`)),
       ),
     ),
     ...section(

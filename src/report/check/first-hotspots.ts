@@ -1,8 +1,10 @@
 /** Chooses the hotspots that a default run shows. */
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
+import { HEADLINE_RULES } from '../../../rules/shared/core/headline.ts';
 import { firstOfEach, groupBy } from '../../base/group-by.ts';
 
 const SHOWN = 3;
+const LISTED = 10;
 
 type Group = readonly [ReviewedHotspot, ...ReviewedHotspot[]];
 
@@ -26,4 +28,10 @@ export function firstHotspots(hotspots: readonly ReviewedHotspot[]): readonly Gr
   const ordered = distinct.toSorted((a, b) => tierOf(a) - tierOf(b));
   const firstOfLast = ordered.findIndex((group) => tierOf(group) === 3);
   return ordered.slice(0, firstOfLast < 0 ? SHOWN : Math.min(SHOWN, firstOfLast + 1));
+}
+
+/** The further ones that a failing run lists: what the headline rules could not decide. Unused code has a note of its own. */
+export function headlineHotspots(open: readonly ReviewedHotspot[], shown: readonly ReviewedHotspot[]): readonly ReviewedHotspot[] {
+  const isHeadline = ({ rule, source }: ReviewedHotspot): boolean => HEADLINE_RULES.includes(rule) && source !== 'unused-code';
+  return open.filter((hotspot) => isHeadline(hotspot) && !shown.includes(hotspot)).slice(0, LISTED);
 }

@@ -2,7 +2,7 @@ import type { Finding } from '../../../rules/shared/core/finding.ts';
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
 import type { CheckReport, Summary, UnknownSite } from './check-report.ts';
 import { entriesOf, findingsOf, openFindings } from './entries.ts';
-import { firstHotspots, groupByCause } from './first-hotspots.ts';
+import { firstHotspots, groupByCause, headlineHotspots } from './first-hotspots.ts';
 import { fixFirst } from './fix-first.ts';
 import { count } from '../markdown-text.ts';
 import { placeBlocks, placeLines } from './new-places.ts';
@@ -50,8 +50,10 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   if (report.hotspots) blocks.push(...hotspotBlocks(report.hotspots, palette, options));
   else {
     const groups = hotspotsToPrint(unlisted, report.summary, options);
-    if (groups.length > 0) blocks.push(wrap('Hotspots are code for a person to judge, and do not fail the run:', width));
+    const listed = options.blocks === true && report.summary.baselined === undefined ? headlineHotspots(unlisted, groups.flat()) : [];
+    if (groups.length + listed.length > 0) blocks.push(wrap('Hotspots are code for a person to judge, and do not fail the run:', width));
     blocks.push(...groups.map((group) => hotspotBlock(group, palette, width)));
+    if (listed.length > 0) blocks.push(listed.map((hotspot) => shortLine(hotspot, palette)).join('\n'));
   }
   if (!report.hotspots) blocks.push(...excusedFiles(openHotspots).map((text) => wrap(text, width)));
   blocks.push(...placeBlocks(places, palette, width, launcher));
@@ -67,7 +69,7 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
   return `${[...blocks, ...fixFirstBlock(report, palette, options), summary.join('\n')].join('\n\n')}\n`;
 }
 
-/** Those that nobody asked for. They would distract from findings that fail the run, unless they concern money or a redelivery. */
+/** Those that are printed in full unasked. They would distract from findings that fail the run, unless they concern money or a redelivery. */
 function hotspotsToPrint(
   open: readonly ReviewedHotspot[],
   { baselined }: Summary,
@@ -137,6 +139,10 @@ function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly stri
     visible(note === undefined ? question : `${question} ${note}`),
     idOf(hotspot, palette),
   ];
+}
+
+function shortLine(hotspot: ReviewedHotspot, palette: Palette): string {
+  return hotspotLines({ ...hotspot, question: hotspot.asks ?? hotspot.question }, palette).join('  ');
 }
 
 function idOf({ fingerprint }: ReviewedHotspot, palette: Palette): string {

@@ -1,0 +1,76 @@
+/** Says which example on a rule's page shows the fix of a finding. */
+import { cures } from '../../../rules/shared/advice/cures.ts';
+import { moneyExamples } from '../../../rules/shared/advice/money-examples.ts';
+import type { Finding } from '../../../rules/shared/core/finding.ts';
+import { adviceOf } from '../../base/advice.ts';
+
+/** The start of a heading, a part of the fix that it shows, and perhaps the only message for which it does. */
+type Row = readonly [heading: string, fix: string | RegExp, messageId?: string];
+
+const { cursor, deduplication, fence, idempotencyKey, permanentClaim, versionCheck } = cures;
+
+/** The rules whose fixes differ too much for one example. The first part that matches applies. Other rules show their "Right". */
+export const EXAMPLES: Readonly<Record<string, readonly Row[]>> = {
+  'require-timeout': [
+    ['A call whose caller passes a signal', 'AbortSignal.any'],
+    ['A fetch whose body is read at once', 'The time includes reading the body'],
+    ['An AWS call', 'abortSignal: AbortSignal.timeout'],
+    ['An HTTP client', ' in the config.', 'client'],
+    ['A Redis client', /set `commandTimeout: \w+` in the options/i],
+    ['A PostgreSQL pool', 'If this pool runs transactions'],
+  ],
+  'require-jitter': [
+    ['A loop that waits for a lock', cures.backoff.variants.addedJitter, 'contention'],
+    ['A queue that has an option', 'backoff.jitter'],
+    ['A client that takes a function', 'retryStrategy'],
+    ['Right', cures.backoff.variants.addedJitter],
+  ],
+  'require-idempotency-key': [
+    ['A webhook that credits', deduplication.fix],
+    ['A webhook that credits', deduplication.variants.postgres],
+    ['A retry within one run', idempotencyKey.variants.stableKey, 'perAttempt'],
+    ['A repeated job', 'reused in every attempt', 'redelivered'],
+    ['Right', 'reused in every attempt'],
+  ],
+  'require-fencing': [
+    ['A request to a receiver', permanentClaim.variants.unlessKeyed],
+    ['A mail that is better lost', permanentClaim.variants.first],
+    ['An insert after a check', fence.variants.insert],
+    ['An insert after a check', fence.variants.parentVersion],
+    ['A late worker', fence.variants.claim],
+    ['Right', versionCheck.variants.row],
+  ],
+  'no-wall-clock-ordering': [
+    ['A version that is compared', cures.storeVersion.variants.increment],
+    ['Events from several machines', cures.logicalClock.fix],
+    ['An edit whose author', versionCheck.variants.lastWrite],
+    ['A paged list', 'Sort by time and id'],
+    ['Messages that share a time', cures.tieBreak.fix],
+    ['A poller', cursor.fix],
+    ['A sync', cursor.fix],
+  ],
+  'require-error-listener': [
+    ['A cache that the service can do without', cures.errorListener.variants.nodeRedis],
+    ['Right', cures.errorListener.fix],
+  ],
+  'no-early-ack': [
+    ['A webhook whose sender retries', cures.lateAcknowledgement.variants.webhook],
+    ['Right', 'cknowledge'],
+  ],
+  'no-stale-event-write': [
+    ['Right', cures.forwardStatus.fix],
+    ['Other fixes', ''],
+  ],
+};
+
+/** A fix about money names its examples, which may be on another rule's page. */
+export function headingsFor(finding: Finding): { readonly rule: string; readonly headings: readonly string[] } {
+  const { rule, messageId } = finding;
+  const advice = adviceOf(finding);
+  const named = Object.values(moneyExamples).find(({ text }) => advice.includes(text));
+  if (named !== undefined) return named;
+  const isShown = (part: Row[1]): boolean => (typeof part === 'string' ? advice.includes(part) : part.test(advice));
+  const rows = (EXAMPLES[rule] ?? [['Right', '']]).filter(([, part, only = messageId]) => isShown(part) && only === messageId);
+  const [first] = rows;
+  return { rule, headings: rows.filter((row) => row[1] === first?.[1] && row[2] === first[2]).map(([heading]) => heading) };
+}

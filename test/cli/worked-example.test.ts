@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { EXAMPLES } from '../../src/cli/explain/example-headings.ts';
+import { rulePage } from '../../src/cli/rule-page.ts';
+import { checkJson, fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
+
+const service = (code: string, dependencies = {}) =>
+  scratch({ '.git/': '', 'package.json': JSON.stringify({ main: 'a.ts', dependencies }), 'a.ts': code });
+const formOf = (rule: string, heading: string) => rulePage(rule).split(`\n### ${heading}`)[1].split('\n##')[0];
+const codeIn = (form: string) => [...form.matchAll(/```ts\n[^`][^]*?```/g)].map(([block]) => block);
+
+async function explained(rule: string, code: string, dependencies?: object) {
+  const root = service(code, dependencies);
+  const [finding] = (await checkJson(root, '--rule', rule)).findings;
+  return (await fallacies(root, 'explain', '--finding', finding.fingerprint)).stdout;
+}
+
+it.each(Object.entries(EXAMPLES))('every heading for %s is on its page, once', (rule, rows) => {
+  const headings = [...rulePage(rule).matchAll(/^###? (.*)/gm)].map(([, heading]) => heading);
+  expect(rows.filter(([start]) => headings.filter((heading) => heading.startsWith(start)).length !== 1)).toEqual([]);
+});
+
+it.each([
+  ['require-idempotency-key', 'An order that pays'],
+  ['require-idempotency-key', 'A balance that is paid'],
+  ['require-idempotency-key', 'A job with a stored row'],
+  ['require-idempotency-key', 'A webhook that credits'],
+  ['require-idempotency-key', 'A retry within one run'],
+  ['require-idempotency-key', 'A repeated job'],
+  ['no-swallowed-remote-error', 'A refund after'],
+  ['no-swallowed-remote-error', 'A failed cancellation'],
+  ...Object.entries(EXAMPLES)
+    .filter(([rule]) => ['require-fencing', 'no-wall-clock-ordering'].includes(rule))
+    .flatMap(([rule, rows]) =>
+      rows.filter(([start]) => !['Right', 'A request to a receiver'].includes(start)).map(([start]) => [rule, start]),
+    ),
+  ['require-timeout', 'A fetch whose body'],
+  ['require-timeout', 'An HTTP client'],
+  ['require-timeout', 'An AWS call'],
+  ['require-timeout', 'A Redis client'],
+  ['require-timeout', 'A PostgreSQL pool'],
+  ['require-jitter', 'A loop that waits'],
+  ['require-jitter', 'A queue that has'],
+  ['require-jitter', 'A client that takes'],
+])('a finding of %s in the wrong code of "%s" gets its right code', async (rule, heading) => {
+  const [wrong, right] = codeIn(formOf(rule, heading));
+  const text = await explained(rule, wrong.slice('```ts\n'.length, -'```'.length));
+  expect(text).toContain(right);
+  expect(text).not.toContain(wrong);
+});
+
+it("prints an example's cautions, and those of the example that it refers to", async () => {
+  const [wrong] = codeIn(formOf('require-idempotency-key', 'A balance that is paid'));
+  const text = (await explained('require-idempotency-key', wrong.slice(6, -3))).replaceAll(/\s+/g, ' ');
+  expect(text).toContain('so also run a job that pays open rows.');
+  expect(text).toContain('Keep both the key and the lookup.');
+});
+
+it("prints no example of another library's cure", async () => {
+  const code = "import amqp from 'amqplib'; export const broker = await amqp.connect(process.env.BROKER_URL);";
+  expect(await explained('require-error-listener', code, { amqplib: '2.4.6' })).not.toContain('```');
+});
