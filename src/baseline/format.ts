@@ -53,7 +53,9 @@ function mistakeIn(entry: unknown): string | undefined {
   if (missing !== undefined) return `needs a "${missing}"`;
   if (entry.traits !== undefined && !areTraits(entry.traits))
     return 'needs "scope", "code" and "target" in its "traits", and every hash there must be a string';
-  if (isRecord(entry.traits) && !isOptionalList(entry.traits.writes)) return 'needs a list of strings as "writes" in its "traits"';
+  for (const name of ['writes', 'looseWrites']) {
+    if (isRecord(entry.traits) && !isOptionalList(entry.traits[name])) return `needs a list of strings as "${name}" in its "traits"`;
+  }
   if (isRecord(entry.traits) && !isOptionalSeverity(entry.traits.severity))
     return `needs one of ${SEVERITIES.join(', ')} as "severity" in its "traits"`;
   const malformed = ['fingerprint', 'key'].find((name) => !isHash(entry[name]));

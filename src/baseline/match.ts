@@ -59,9 +59,9 @@ export function worseNote(finding: Finding, matches: Matches, source: Source): s
 export function toEntry(finding: Finding): BaselineEntry {
   const { traits, ...identity } = identityOf(finding);
   if (traits === undefined) return identity;
-  const { scope, code, target, route, loose, generic, writes, money, severity } = traits;
+  const { scope, code, target, route, loose, generic, writes, looseWrites, money, severity } = traits;
   const place = { ...(route && { route }), ...(loose && { loose }), ...(generic && { generic }) };
-  const weight = { ...(writes && { writes }), ...(money && { money }), ...(severity && { severity }) };
+  const weight = { ...(writes && { writes }), ...(looseWrites && { looseWrites }), ...(money && { money }), ...(severity && { severity }) };
   return { ...identity, traits: { scope, code, target, ...place, ...weight } };
 }
 

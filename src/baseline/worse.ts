@@ -37,6 +37,11 @@ export function movesOtherMoney(before: Traits, now: Traits): boolean {
   return now.money === true && hasOtherWrite(before, now);
 }
 
-function hasOtherWrite({ writes: before }: Traits, { writes: now = [] }: Traits): boolean {
+/** A write to `process.env.PAY_URL` is the same as one to `settings.PAY_URL`. */
+function hasOtherWrite(before: Traits, now: Traits): boolean {
+  return hasOther(before.writes, now.writes) && hasOther(before.looseWrites ?? before.writes, now.looseWrites ?? now.writes);
+}
+
+function hasOther(before: readonly string[] | undefined, now: readonly string[] = []): boolean {
   return before !== undefined && now.some((write) => !before.includes(write));
 }

@@ -55,7 +55,15 @@ export function requestPathOf(file: SourceFile, call: CallEvent): string | undef
 
 /** `visit.create()` or `query(INSERT_visits)`: a target without its client and variables, which change when a write moves to a helper. */
 export function writeTarget(file: SourceFile, call: CallEvent): string {
-  const describer = new Describer(file);
+  return describeWrite(new Describer(file), call);
+}
+
+/** The same, with its address as loose as in `looseTarget`. */
+export function looseWriteTarget(file: SourceFile, call: CallEvent): string {
+  return describeWrite(new LooseDescriber(file), call).replace(API_VERSION, '/v');
+}
+
+function describeWrite(describer: Describer, call: CallEvent): string {
   const callee = describer.value(call.callee);
   const address = describer.address(call, callee).replace(/<[\w$]*>/g, '<>');
   const names = callee.split('.').slice(address === '' ? -2 : -1);

@@ -176,13 +176,21 @@ function isSameWork({ traits: before }: Site, { traits: now }: Site): boolean {
   return now.money !== true || before.scope === now.scope || before.code === now.code;
 }
 
-/** Equal code stays in its file or keeps its function's name, and names no other URL. */
+/** Equal code stays in its file or keeps its function's name, and names no other URL or path. */
 function mayBeSameCall(old: Site, site: Site): boolean {
   const isNear = old.item.location.path === site.item.location.path || old.traits.scope === site.traits.scope;
   const addresses = [old, site].map(({ file, call }) => (call === undefined ? '' : callTarget(file, call).address));
   // These read the same in every file, unlike a constant that may be local or imported.
   const urls = addresses.filter((address) => address.includes('://') || address.startsWith('process.env.'));
-  return isNear && new Set(urls).size <= 1;
+  // `${API}/users/${id}` ends in `users`, however `API` is spelled.
+  const ends = addresses.flatMap(
+    (address) =>
+      address
+        .replace(/^\w+:\/\//, '')
+        .match(/\/[\w-]+(?=\/|$)/g)
+        ?.at(-1) ?? [],
+  );
+  return isNear && new Set(urls).size <= 1 && new Set(ends).size <= 1;
 }
 
 /** The method and address of its call, without the client. */

@@ -8,7 +8,7 @@ import { MAX_CLEARED, significantTokens, siteOf } from '../baseline/index.ts';
 import type { CallEvent } from '../extract/file-facts.ts';
 import { spansAround } from '../extract/index.ts';
 import type { Location, Related } from '../link/index.ts';
-import { callTarget, looseTarget, writeTarget } from './call-target.ts';
+import { callTarget, looseTarget, looseWriteTarget, writeTarget } from './call-target.ts';
 import type { SourceFile } from './facts-cache.ts';
 import { declarationAt } from './fingerprint.ts';
 
@@ -76,17 +76,27 @@ export function traitsIn(file: SourceFile, open: readonly Reported[], fileAt: Fi
 }
 
 /** What may get worse while the finding stays. */
-function weightOf(finding: Reported, fileAt: FileAt): Pick<Traits, 'writes' | 'money' | 'severity'> {
-  const writes = writesOf(finding).map(({ location, call: name = '' }) => {
-    const file = fileAt(location.path);
-    const call = file && callAt(file, location);
-    return hash([call ? writeTarget(file, call) : name]);
-  });
+function weightOf(finding: Reported, fileAt: FileAt): Pick<Traits, 'writes' | 'looseWrites' | 'money' | 'severity'> {
+  const hashesBy = (describe: typeof writeTarget): readonly string[] =>
+    writesOf(finding)
+      .map(({ location, call: name = '' }) => {
+        const file = fileAt(location.path);
+        const call = file && callAt(file, location);
+        return hash([call ? describe(file, call) : name]);
+      })
+      .sort();
+  const writes = hashesBy(writeTarget);
   const severity = finding.ownSeverity ?? finding.severity;
   // A lock's finding is critical exactly if it guards money.
   const money = finding.stakes === 'money' || (writes.length > 0 && severity === 'critical');
   const listsWrites = writes.length > 0 || gainsWrites(finding.rule);
-  return { ...(listsWrites && { writes: writes.sort() }), ...(money && { money }), ...(severity && { severity }) };
+  const looseWrites = money ? hashesBy(looseWriteTarget) : writes;
+  return {
+    ...(listsWrites && { writes }),
+    ...(looseWrites.join() !== writes.join() && { looseWrites }),
+    ...(money && { money }),
+    ...(severity && { severity }),
+  };
 }
 
 /** The writes that a fault repeats or leaves unguarded. One that is reached on several paths counts once. */

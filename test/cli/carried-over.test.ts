@@ -171,3 +171,53 @@ describe('an entry that matched nothing in the merge base', () => {
     expect(await reported(root, ...SINCE)).toEqual([]);
   });
 });
+
+describe('one old finding', () => {
+  it('does not excuse one call through the baseline and another through the diff', async () => {
+    const body = (...lines: string[]) => `export async function load() {\n${lines.map((line) => `  ${line};\n`).join('')}}\n`;
+    const root = await accepted({ 'a.js': body("console.log('asked')", `await fetch('${REMOTE}')`) });
+    write(root, 'a.js', body("await fetch('https://added.example')", "console.log('asked')", "await fetch('https://other.example')"));
+    expect(await reported(root, ...SINCE)).toEqual(['a.js:2']);
+    expect((await fallacies(root, 'check', ...SINCE)).stdout).toContain('fallacies baseline');
+    await fallacies(root, 'baseline');
+    expect(await reported(root, ...SINCE)).toEqual([]);
+  });
+
+  const asking = (name: string, route: string) =>
+    `export async function ${name}(id) {\n  const url = \`\${API}/${route}/\${id}\`;\n  return await fetch(url);\n}\n`;
+  const file = (first: string, last: string) =>
+    `import { API } from './config.js';\n${first}${[1, 2, 3, 4].map((n) => `export const limit${n} = ${n};\n`).join('')}${last}`;
+  const OLD = { 'config.js': 'export const API = process.env.API_URL;\n', 'a.js': file(asking('user', 'users'), '') };
+
+  it('does not excuse the same words for another path, elsewhere in its file', async () => {
+    const root = commitAll(scratch(OLD));
+    write(root, 'a.js', file('', asking('order', 'orders')));
+    expect(await reported(root, ...SINCE)).toEqual(['a.js:8']);
+  });
+});
+
+describe('a retried payment', () => {
+  const paying = (address: string) => `import axios from 'axios';
+import pRetry from 'p-retry';
+import { settings } from './settings.js';
+export async function pay(order) {
+  await pRetry(() => axios.post(\`${address}\`, { amount: order.amount }, { timeout: 900 }), { retries: 2, randomize: true });
+}\n`;
+
+  it.each([
+    ['${settings.PAY_URL}/v1/charges', []],
+    ['${process.env.PAY_URL}/v2/charges', []],
+    ['${settings.PAY_URL}/v1/refunds', ['a.js:5']],
+  ])('keeps its write only if %s respells the address', async (address, expected) => {
+    const settings = 'export const settings = { PAY_URL: process.env.PAY_URL };\n';
+    const root = await accepted({ 'a.js': paying('${process.env.PAY_URL}/v1/charges'), 'settings.js': settings });
+    expect(read(root, BASELINE)).toContain('"money": true');
+    expect(violations('baseline', JSON.parse(read(root, BASELINE)))).toEqual([]);
+    write(root, 'a.js', paying(address));
+    expect(violations('findings', await checkJson(root, '--no-baseline'))).toEqual([]);
+    for (const gate of [[], ['--no-baseline', ...SINCE]]) expect(await reported(root, ...gate)).toEqual(expected);
+    expect(lint(root, 'check', 'a.js')).toHaveLength(expected.length);
+    await fallacies(root, 'baseline', '--prune');
+    expect(await reported(root)).toEqual(expected);
+  });
+});

@@ -13,7 +13,7 @@ import { redundantCalls } from './new-calls.ts';
 import { openBases, type Paired, type Preexisting } from './new-since.ts';
 import { pairWithBase } from './pair-with-base.ts';
 import { selfComparisonWarnings } from './self-comparison.ts';
-import { spentEntries } from './spent-entries.ts';
+import { entriesInBase } from './spent-entries.ts';
 
 export interface Compared extends Filtered, Pick<Analysed, 'uncheckedBefore'> {
   /** Before anything was left out. */
@@ -50,14 +50,14 @@ async function filtersOfBase(
   { options: { newSince }, sources: { root, buffers }, index, filters: { isChanged } }: Input,
   { analysis, allPaths, earlier, analyseFiles }: Analysed,
   { env }: Io,
-): Promise<Pick<Filters, 'preexisting' | 'redundant' | 'findSpent'>> {
+): Promise<Pick<Filters, 'preexisting' | 'redundant' | 'readEntriesInBase'>> {
   if (newSince === undefined || earlier === undefined) return {};
   const preexisting = await pairWithBase(earlier, { analysis, buffers, allPaths, isChanged, analyse: analyseFiles });
   return {
     preexisting,
     redundant: await redundantCalls(analysis, preexisting.matches, analyseFiles),
     // With snapshots of its own, since one that lacks the baseline in a partial clone would fail later reads.
-    findSpent: () => spentEntries(root, openBases(newSince, root, env, index), earlier),
+    readEntriesInBase: () => entriesInBase(root, openBases(newSince, root, env, index), earlier),
   };
 }
 

@@ -7,6 +7,7 @@ import { matchRunWithMoves, type Run } from '../baseline/match-run.ts';
 import { staleEntries } from '../baseline/stale-entries.ts';
 import { isCall } from './new-calls.ts';
 import { newSinceNotes, type Paired } from './new-since.ts';
+import type { EntriesInBase } from './spent-entries.ts';
 import { undecidedNotes } from './undecided-in-base.ts';
 
 /** What narrows a check to the findings that are new. */
@@ -15,8 +16,7 @@ export interface Filters {
   readonly preexisting?: Paired | undefined;
   /** Findings that are left out without being counted. */
   readonly redundant?: ReadonlySet<Finding> | undefined;
-  /** Gives the fingerprints of the baseline's entries that accept nothing. */
-  readonly findSpent?: () => Promise<ReadonlySet<string>>;
+  readonly readEntriesInBase?: () => Promise<EntriesInBase>;
   readonly isChanged: ((path: string) => boolean) | undefined;
   /** Such a run cannot tell that a baseline entry is stale: its finding may have moved to a file that is not staged. */
   readonly stagedOnly?: boolean;
@@ -45,8 +45,8 @@ export async function filterFindings(
   const matches = baseline && (await matchRunWithMoves(baseline, { analysis, allPaths, buffers, isChanged }, analyseAll));
   const stale = baseline && matches && !stagedOnly ? staleEntries(baseline, matches, analysis, allPaths).size : 0;
   const all = analysis.findings.filter((finding) => !redundant?.has(finding));
-  const spent = await withSpentEntries(all, matches, filters);
-  const accepting = matches && new Map([...matches].filter(([finding]) => !spent.includes(finding)));
+  const { spent, taken } = await withVoidEntries(all, matches, filters);
+  const accepting = matches && new Map([...matches].filter(([finding]) => !spent.includes(finding) && !taken.includes(finding)));
   const unaccepted = accepting ? withoutMatched(all, accepting) : all;
   const old = preexisting?.matches;
   const unpaired = old ? withoutMatched(unaccepted, old) : unaccepted;
@@ -73,15 +73,28 @@ export async function filterFindings(
   };
 }
 
-/** The findings that the merge base lacks, and whose entry matched nothing there. Its baseline is read only if there may be one. */
-async function withSpentEntries(
+interface WithVoidEntries {
+  /** Their entry matched nothing in the merge base. */
+  readonly spent: readonly Finding[];
+  /** Their entry's finding lives on as another, which the diff excuses. One old finding must not excuse two. */
+  readonly taken: readonly Finding[];
+}
+
+/** The findings that the merge base lacks, and that their entry must not accept. Its baseline is read only if there may be one. */
+async function withVoidEntries(
   findings: readonly Finding[],
   matches: Matches | undefined,
-  { preexisting, findSpent }: Filters,
-): Promise<readonly Finding[]> {
+  { preexisting, readEntriesInBase }: Filters,
+): Promise<WithVoidEntries> {
   const added = findings.filter((finding) => matches?.has(finding) === true && preexisting?.matches.has(finding) === false);
-  const spent = added.length === 0 ? undefined : await findSpent?.();
-  return added.filter((finding) => spent?.has(matches?.get(finding)?.fingerprint ?? ''));
+  const inBase = added.length === 0 ? undefined : await readEntriesInBase?.();
+  const acceptedInBase = (finding: Finding): string | null | undefined => inBase?.get(matches?.get(finding)?.fingerprint ?? '');
+  const withoutEntry = [...(preexisting?.matches ?? [])].filter(([finding]) => matches?.has(finding) === false);
+  const excusing = new Set(withoutEntry.map(([, earlier]) => earlier.fingerprint));
+  return {
+    spent: added.filter((finding) => acceptedInBase(finding) === null),
+    taken: added.filter((finding) => excusing.has(acceptedInBase(finding) ?? '')),
+  };
 }
 
 function spentNote({ rule, location: { path, start } }: Finding): string {

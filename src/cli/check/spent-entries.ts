@@ -6,14 +6,18 @@ import { matchRunWithMoves } from '../baseline/match-run.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { Preexisting } from './new-since.ts';
 
-/** The fingerprints of the entries that the base's own baseline held, and that matched nothing there. Only those of judged code are certain. */
-export async function spentEntries(root: string, snapshots: readonly Snapshot[], earlier: Preexisting): Promise<ReadonlySet<string>> {
+/** For the fingerprint of each entry of the base's own baseline, that of the finding which it accepted there, or null for none. */
+export type EntriesInBase = ReadonlyMap<string, string | null>;
+
+/** Only the entries of judged code are certain. */
+export async function entriesInBase(root: string, snapshots: readonly Snapshot[], earlier: Preexisting): Promise<EntriesInBase> {
   const held = new Baseline(snapshots.flatMap((snapshot) => entriesIn(root, snapshot)));
-  const spent = new Set(held.entries.filter(({ path }) => !earlier.damaged.has(path)).map(({ fingerprint }) => fingerprint));
+  const certain = held.entries.filter(({ path }) => !earlier.damaged.has(path));
+  const accepted = new Map<string, string | null>(certain.map(({ fingerprint }) => [fingerprint, null]));
   for (const { analysis } of earlier.bases) {
-    for (const { fingerprint } of (await matchRunWithMoves(held, { analysis })).values()) spent.delete(fingerprint);
+    for (const [finding, entry] of await matchRunWithMoves(held, { analysis })) accepted.set(entry.fingerprint, finding.fingerprint);
   }
-  return spent;
+  return accepted;
 }
 
 /** The branch may be the one that repairs the file, so one that cannot be read holds nothing. */
