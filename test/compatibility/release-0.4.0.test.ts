@@ -48,7 +48,9 @@ describe('the files of 0.4.0', () => {
 
   it('keep every answer, risk, draft, dismissal and action, with nothing stale or fixed', async () => {
     const current = await reviewSinceRelease(copyOfService());
-    expect(decisions(current)).toEqual(decisions(released));
+    // A comment with a reason ignores the last open place of this problem. Its entry stays, but is no work to do.
+    const actions = released.actions.filter(({ id }) => id !== 'retry-storm');
+    expect(decisions(current)).toEqual(decisions({ ...released, actions }));
     expect(current.changes).toMatchObject({
       new: [],
       notCompared: [POOL_NOT_COMPARED, { in: 'current', count: NESTED_RETRIES.length }],

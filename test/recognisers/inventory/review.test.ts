@@ -105,6 +105,7 @@ describe('the inventory of a review', () => {
       hotspotDigests: undefined,
       pageAgenda: sound.review.pageAgenda.filter(({ kind }) => kind === 'problem'),
       pageQuestions: faulty.review.pageQuestions,
+      guidelines: sound.review.guidelines.map((one) => ({ ...one, standing: expect.anything() as unknown })),
       progress: { ...sound.review.progress, places: { open: 0, settled: 0, risk: 0 } },
       looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings },
     });

@@ -176,11 +176,9 @@ describe('separate writes', () => {
     expect(await rows(DYNAMO + STRIPE, body)).toEqual(['`place` calls `db.send` and `stripe.charges.create` with no common transaction.']);
   });
 
-  it('include a payment, even inside a transaction', async () => {
+  it('leave a payment inside a transaction to the finding that says so', async () => {
     const body = "await db.transaction(async (t) => { await stripe.charges.create({ amount: 1 }); await t('orders').insert({ id }); });";
-    expect(await rows(KNEX + STRIPE, body)).toEqual([
-      '`place` calls `stripe.charges.create` and writes `orders` with no common transaction.',
-    ]);
+    expect(await rows(KNEX + STRIPE, body)).toEqual([]);
   });
 
   it('give one row for each function: money first, then data, then notifications', async () => {
