@@ -7,7 +7,7 @@ import { openWorkOf } from './open-work.ts';
 import { problemsOf } from './problems.ts';
 import { progressOf } from './questions.ts';
 import { sinceMeeting, type SinceScope } from './since-meeting.ts';
-import { standingOf } from './standing.ts';
+import { withStandings } from './standing.ts';
 
 /** Adds the parts of the checklist page that follow from the rest of the review. `listed` is that of the outcome's entry. */
 export function withPage(
@@ -32,8 +32,7 @@ export function withPage(
     guidelines: page.guidelines.map((guideline) => withContradictions(guideline, page)),
     ...(conclusion?.meeting && since && { conclusion: { ...conclusion, meeting: { ...conclusion.meeting, since } } }),
   };
-  const guidelines = judged.guidelines.map((guideline) => ({ ...guideline, standing: standingOf(guideline, judged) }));
-  return { ...judged, guidelines, ...pageHides(judged) };
+  return withStandings({ ...judged, ...pageHides(judged) });
 }
 
 export function withContradictions(guideline: GuidelineReview, review: Review): GuidelineReview {

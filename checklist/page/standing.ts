@@ -2,6 +2,7 @@
 import { guidelineVerdict } from '../../src/base/guideline-verdict.ts';
 import { parseReviewerText } from '../../src/base/reviewer-text.ts';
 import { count } from '../checks/evidence.ts';
+import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey } from '../model/place.ts';
 import type { Evidence, GuidelineReview, OpenWork, Review, Standing } from '../model/review.ts';
@@ -21,7 +22,20 @@ const SAFEGUARDS: Readonly<Partial<Record<string, string>>> = {
   'no-decision-record': 'recent decision records',
 } satisfies Partial<Record<RiskId, string>>;
 
-export function standingOf(guideline: GuidelineReview, review: Review): Standing {
+/** Call it again whenever the open work changes. */
+export function withStandings(review: Review): Review {
+  return { ...review, guidelines: review.guidelines.map((guideline) => ({ ...guideline, standing: standingOf(guideline, review) })) };
+}
+
+/** Each guideline has one question that is asked even without hotspots. */
+function generalQuestion(number: number): string {
+  return (
+    Object.values<QuestionDefinition>(pageQuestions).find(({ guideline, hint }) => guideline === number && hint !== undefined)?.question ??
+    ''
+  );
+}
+
+function standingOf(guideline: GuidelineReview, review: Review): Standing {
   const { number } = guideline;
   const isOwn = (work: OpenWork): boolean => work.guidelines.includes(number);
   const faults = review.openWork
@@ -48,11 +62,17 @@ export function standingOf(guideline: GuidelineReview, review: Review): Standing
     holds: () => 'each of its items passes or does not apply',
     'not decided': () => whyUndecided(guideline, review),
   };
-  return { verdict, reason: reasons[verdict](), ...(notSeen.length > 0 && { notSeen }) };
+  return {
+    verdict,
+    reason: reasons[verdict](),
+    question: generalQuestion(number),
+    ...(faults.length > 0 && { faults: faults.map(({ kind, id }) => ({ kind, id })) }),
+    ...(notSeen.length > 0 && { notSeen }),
+  };
 }
 
 /** A problem is listed under one guideline, but fails that of each of its items. A draft fails none. */
-export function guidelinesFailedBy({ kind, id, guidelines }: OpenWork, { systemRisks, reviewerRisks = [] }: Review): readonly number[] {
+function guidelinesFailedBy({ kind, id, guidelines }: OpenWork, { systemRisks, reviewerRisks = [] }: Review): readonly number[] {
   if (kind === 'risk' && reviewerRisks.some((risk) => risk.id === id && risk.proposed)) return [];
   const problems = systemRisks.filter((risk) => !risk.practice && (kind === 'problem' ? risk.id === id : risk.coveredBy?.includes(id)));
   return [...new Set([...guidelines, ...problems.flatMap(({ items }) => items.map((item) => Number.parseInt(item, 10)))])];

@@ -4,7 +4,7 @@ import { assignmentOf, isAssigned } from '../answers/assignment.ts';
 import { citationsOf, isLost, missingPlace, whyStale } from '../answers/cited-code.ts';
 import { whyLapsed } from '../answers/covers.ts';
 import { coversPlace, proposedDismissalOf } from '../answers/dismissals.ts';
-import { riskKinds, rulesOfRisk } from '../guidelines/risk-kinds.ts';
+import { riskKinds, rulesOfRisk, type RiskKind } from '../guidelines/risk-kinds.ts';
 import { placeOf } from '../model/place.ts';
 import type { AnswersFile, Evidence, ItemReview, ReviewedTriage, SystemRisk, TriageEntry, TriageTarget } from '../model/review.ts';
 import { severities } from '../model/severity.ts';
@@ -86,8 +86,11 @@ function riskTarget(sites: readonly Evidence[], describe: (site: Evidence) => st
   const [worst] = sites.toSorted((a, b) => severities.indexOf(a.severity ?? 'low') - severities.indexOf(b.severity ?? 'low'));
   if (worst === undefined) return undefined;
   const places = [...new Map(sites.map((site) => [placeKey(site), placeOf(site)])).values()];
+  const kind = Object.entries<RiskKind>(riskKinds).find(([id]) => id === worst.risk)?.[1];
+  const isPractice = kind?.practice ? worst.severity === kind.severity : sites.every(({ practice }) => practice);
   return {
     kind: 'risk',
+    ...(isPractice && { practice: true }),
     what: describe(worst),
     severity: worst.severity ?? 'low',
     at: placeOf(worst),

@@ -2,6 +2,7 @@
 import { EMPTY_PARTS } from '../model/empty-parts.ts';
 import type { OpenWork, Place, Review, SystemRisk } from '../model/review.ts';
 import { openWorkOf } from '../page/open-work.ts';
+import { withStandings } from '../page/standing.ts';
 import { storedReviewerRisks } from './reviewer-risks.ts';
 
 type LaterField = keyof typeof EMPTY_PARTS;
@@ -23,7 +24,7 @@ export function upgradeReview(stored: StoredReview): Review {
     ...(missing.includes('systemRisks') && { openWork: firstReleaseWork(stored) }),
     reviewerRisks: storedReviewerRisks(filled),
   };
-  return missing.includes('openWork') ? { ...review, openWork: openWorkOf(review) } : review;
+  return withStandings(missing.includes('openWork') ? { ...review, openWork: openWorkOf(review) } : review);
 }
 
 function firstReleaseWork({ risks = [], findings }: StoredReview): readonly OpenWork[] {

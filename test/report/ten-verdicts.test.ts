@@ -53,9 +53,13 @@ describe('a verdict', () => {
   it('fails for a confirmed risk, and not for a draft', async () => {
     const root = service('');
     await answerBatch(root, [{ id: 'skew', risk: 'Ties **reorder** bids', severity: 'high', item: '4.6', reason: 'Seen.' }], '--proposed');
-    expect(await standing(root, 4)).toEqual({ verdict: 'to judge', reason: '1 draft risk' });
+    expect(await standing(root, 4)).toMatchObject({ verdict: 'to judge', reason: '1 draft risk' });
     await fallacies(root, 'answer', 'skew', '--confirm');
-    expect(await standing(root, 4)).toEqual({ verdict: 'fails', reason: 'Ties reorder bids (high)' });
+    expect(await standing(root, 4)).toMatchObject({
+      verdict: 'fails',
+      reason: 'Ties reorder bids (high)',
+      faults: [{ kind: 'risk', id: 'skew' }],
+    });
   });
 
   it('holds once each item has evidence, and not for a rating', async () => {

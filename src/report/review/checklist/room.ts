@@ -1,8 +1,8 @@
 /** How much of its lists the page shows unfolded. */
 import type { Severity } from '../../../../rules/shared/core/finding.ts';
 
-/** Words outside the folds, which leaves room for the title and the map within 1,800. What people recorded does not count. */
-export const MAX_WORDS = 1700;
+/** Words outside the folds, which leaves room for the title, the ten verdicts and the map within 1,800. What people recorded does not count. */
+export const MAX_WORDS = 1350;
 
 export interface Room {
   /** Problems of these severities show their words and fix under their guideline. Others fold them. */

@@ -1,5 +1,4 @@
 /** The open work of a review, and what each guideline has of it. Every format prints from these. */
-import { pageQuestions as QUESTIONS, standingOf } from '../../../../checklist/index.ts';
 import type { Action, AgendaEntry, OpenWork, RankedRisk, Review, Standing } from '../../../../checklist/index.ts';
 import { count } from '../../markdown-text.ts';
 import { hotspotsText, openHotspots, questionsText, ratedText, workText, type Tally } from '../html/page/tally.ts';
@@ -16,14 +15,14 @@ export interface Work extends OpenWork {
 export interface Glance extends Standing {
   readonly number: number;
   readonly title: string;
-  /** For the team. */
-  readonly question: string;
   readonly tally: Tally;
   /** Empty without a rating, or for a draft. */
   readonly rating: string;
   /** How much serious work contradicts the rating. */
   readonly conflicts: number;
 }
+
+const NO_STANDING: Standing = { verdict: 'not decided', reason: 'this review is of an earlier release', question: '' };
 
 /** Each with its risk. */
 export function workOf({ openWork, systemRisks, reviewerRisks = [] }: Review): readonly Work[] {
@@ -89,10 +88,8 @@ export function workSentence(review: Review): string {
   return nothingFound === undefined ? 'The rules found no problem in the calls that they followed.' : '';
 }
 
-export function glancesOf(review: Review): readonly Glance[] {
-  const { guidelines, openWork, pageQuestions } = review;
-  return guidelines.map((judged) => {
-    const { number, title, rating } = judged;
+export function glancesOf({ guidelines, openWork, pageQuestions }: Review): readonly Glance[] {
+  return guidelines.map(({ number, title, rating, standing = NO_STANDING }) => {
     const work = openWork.filter((one) => one.guidelines.includes(number));
     const signed = rating?.proposed ? undefined : rating;
     const questions = pageQuestions
@@ -101,9 +98,7 @@ export function glancesOf(review: Review): readonly Glance[] {
     return {
       number,
       title,
-      ...standingOf(judged, review),
-      // Each guideline has one question that is asked even without hotspots.
-      question: Object.values(QUESTIONS).find((asked) => asked.guideline === number && 'hint' in asked)?.question ?? '',
+      ...standing,
       tally: tallyOf(work, questions),
       rating: signed?.rating ?? '',
       conflicts: signed?.contradictedBy?.length ?? 0,

@@ -1,5 +1,5 @@
 /** The action table: the open work in its order, and then whatever else is assigned. */
-import { guidelinesFailedBy, type Action, type Review } from '../../../../../checklist/index.ts';
+import type { Action, Review } from '../../../../../checklist/index.ts';
 import { finishedWork, NO_LONGER_FOUND } from '../../checklist/triage.ts';
 import { otherActions, workOf } from '../../checklist/work.ts';
 import type { Markup } from '../../markup.ts';
@@ -33,9 +33,9 @@ export function actionsTable(review: Review, fields: Fields, markup: Markup): Ht
 }
 
 function rowsOf(review: Review, markup: Markup): readonly Row[] {
-  const work = workOf(review).map((open): Row => {
-    const { risk, kind, title, at, guidelines } = open;
-    const row = { ...risk, kind, what: title, at, guidelines, fails: guidelinesFailedBy(open, review) };
+  const work = workOf(review).map(({ risk, kind, id, title, at, guidelines }): Row => {
+    const failed = review.guidelines.filter(({ standing }) => standing?.faults?.some((fault) => fault.kind === kind && fault.id === id));
+    const row = { ...risk, kind, what: title, at, guidelines, fails: failed.map(({ number }) => number) };
     if (!isFromReviewer(risk))
       return { ...row, title: h('a', { href: `#${riskAnchor(risk)}` }, title), follows: `dismiss dismiss:${risk.id}` };
     const follows = `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`;

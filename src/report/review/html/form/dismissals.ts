@@ -1,5 +1,5 @@
 /** The recorded dismissals, which the chair can correct or reopen. */
-import { riskKinds, type Review, type ReviewedTriage, type RiskKind } from '../../../../../checklist/index.ts';
+import type { Review, ReviewedTriage } from '../../../../../checklist/index.ts';
 import { authorOf } from '../../assignment.ts';
 import type { Markup } from '../../markup.ts';
 import { prose, withCodeSpans } from '../../prose.ts';
@@ -7,15 +7,13 @@ import { h, trusted, type Child, type Html } from '../h.ts';
 import { NO_CONTROLS, type Fields } from './fields.ts';
 import type { Field } from './model.ts';
 
-const KINDS: Readonly<Partial<Record<string, RiskKind>>> = riskKinds;
-
 /** The problem that reopening brings back into the counts. Nothing for a practice, or for a problem that has other open places. */
 function problemOf({ id, target }: ReviewedTriage, { guidelines, openWork }: Review): Pick<Field, 'problem' | 'guideline' | 'severity'> {
   const sites = guidelines.flatMap(({ number, items }) => items.flatMap(({ evidence }) => evidence.map((site) => ({ site, number }))));
   const last = sites.findLast(({ site }) => site.dismissedBy === id);
   const problem = last?.site.risk;
   if (last === undefined || problem === undefined || openWork.some((work) => work.id === problem)) return {};
-  return (last.site.practice ?? KINDS[problem]?.practice) ? {} : { problem, guideline: last.number, severity: target?.severity };
+  return target?.practice ? {} : { problem, guideline: last.number, severity: target?.severity };
 }
 
 export function dismissalList(review: Review, fields: Fields, markup: Markup): Child {
