@@ -1,5 +1,5 @@
 import type { Rule } from '../../rules/shared/core/define-rule.ts';
-import { HEADLINE_RULES } from '../../rules/shared/core/headline.ts';
+import { HEADLINE_RULES } from '../base/headline-rules.ts';
 import { BELOW_THRESHOLD } from './gate.ts';
 import { FAIL_ON_SETTING, HOTSPOTS, PROJECT_SETTING } from './lint-settings.ts';
 import { parser, type Parser } from './parser.ts';

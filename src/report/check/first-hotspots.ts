@@ -1,6 +1,6 @@
 /** Chooses the hotspots that a default run shows. */
 import type { ReviewedHotspot } from '../../../checklist/index.ts';
-import { HEADLINE_RULES } from '../../../rules/shared/core/headline.ts';
+import { HEADLINE_RULES } from '../../base/headline-rules.ts';
 import { firstOfEach, groupBy } from '../../base/group-by.ts';
 
 const SHOWN = 3;

@@ -6,7 +6,7 @@ import type { Block, CallEvent, FileUnit, Node, Value, ValueId } from '../../../
 import { argument, calleeText, effectOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { ReachedCall } from '../../../models/calls/index.ts';
 import type { Handler } from '../handler.ts';
-import { responseInterceptorsIn } from '../interceptors.ts';
+import { responseInterceptorsIn } from '../propagation/interceptors.ts';
 import { responseStatus } from '../outcome/classify.ts';
 import { isNamedAsLookup } from '../outcome/lookups.ts';
 import { isNullishText } from '../outcome/plain-values.ts';

@@ -1,5 +1,5 @@
 /** Finds the hooks through which a client passes each failed request. */
-import { methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../link/ir/index.ts';
+import { methodCalls, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 
 /** Each `client.interceptors.response.use(pass, onError)` of the file. */
 export function responseInterceptorsIn(unit: FileUnit): readonly { readonly call: CallEvent; readonly client: ValueId }[] {
