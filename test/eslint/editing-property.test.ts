@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Linter } from 'eslint';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { HEADLINE_RULES } from '../../rules/shared/core/headline.ts';
+import { HEADLINE_RULES } from '../../src/base/headline-rules.ts';
 import plugin from '../../src/eslint/index.ts';
 import { write } from '../support/git-repository.ts';
 import { checkJson } from '../support/real-cli.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import * as parser from '@typescript-eslint/parser';
 import { Linter } from 'eslint';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { HEADLINE_RULES } from '../../rules/shared/core/headline.ts';
+import { HEADLINE_RULES } from '../../src/base/headline-rules.ts';
 import { World } from '../../src/engine/index.ts';
 import { Revision } from '../../src/engine/revision.ts';
 import plugin from '../../src/eslint/index.ts';

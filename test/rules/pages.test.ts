@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { HEADLINE_RULES } from '../../rules/shared/core/headline.ts';
+import { HEADLINE_RULES } from '../../src/base/headline-rules.ts';
 import { rules } from '../../rules/registry.ts';
 import { blocks, HEADINGS, metadataLine, OPTIONAL_HEADINGS, section, type Heading } from '../support/page.ts';
 import { findingsOf, runCase } from '../support/run-case.ts';
