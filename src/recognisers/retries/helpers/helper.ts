@@ -7,19 +7,22 @@ import { callsWithin, functionAndParents, PRIMITIVE_KINDS } from '../../../link/
 import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
 import { argument, possibleValuesOf, projectCallees } from '../../../link/values/index.ts';
-import type { Abstract, CallRef, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
 import { parametersRunAt } from '../../../models/calls/index.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import { isContentionPath } from '../loops/path-predicates.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
 import { recursiveRetries } from '../recursion/recognise.ts';
-import { delegatedPolicy, libraryPolicy, loopPolicy, recursionPolicy, type HelperPolicy } from './helper-policy.ts';
+import { delegatedPolicy, libraryPolicy, loopPolicy, recursionPolicy, UNRESOLVED_POLICY } from './helper-policy.ts';
+import type { HelperPolicy, PolicyFacts } from './helper-policy.ts';
 
 export interface Helper extends HelperPolicy {
   /** The index of the parameter that holds the callback. */
   readonly index: number;
   /** The properties that lead from the parameter to the callback: `['task']` for `options.task`. */
   readonly path: readonly string[];
+  /** Its place among the retries of one function. */
+  readonly position: number;
 }
 
 type ValueKinds = ReadonlySet<Value['kind'] | undefined>;
@@ -50,6 +53,16 @@ export function calledHelpers(program: Program, ref: CallRef): readonly { readon
   );
 }
 
+/**
+ * The policy for the caller in `frame`, or for none. Every caller asks for both, and every request behind it asks again.
+ * It has an initial value so that the solver computes it anew if it was first asked inside a cycle.
+ */
+export const policyOf = defineQuery((_program: Program, helper: Helper, frame?: Frame): PolicyFacts => helper.policyFor(frame), {
+  key: (_program, helper, frame) => frame ?? helper,
+  variant: (_program, { position }) => position,
+  initial: UNRESOLVED_POLICY,
+});
+
 /** The possible values of the callback that the call passes to the helper. */
 export function callbacksPassedToHelper(
   program: Program,
@@ -71,7 +84,10 @@ const helpersIn = defineQuery(
   (program: Program, unit: FileUnit): HelperIndex => {
     const helpers = new Map<FunctionId, Helper[]>();
     const add = (parameters: readonly ParameterValue[], policy: HelperPolicy): void => {
-      for (const { function: id, index, path } of parameters) getOrCreate(helpers, id, () => []).push({ index, path, ...policy });
+      for (const { function: id, index, path } of parameters) {
+        const known = getOrCreate(helpers, id, () => []);
+        known.push({ index, path, position: known.length, ...policy });
+      }
     };
     for (const retry of retryLoopsIn(program, unit)) add(calledParameters(program, unit, retry.retriedCalls), loopPolicy(program, retry));
     for (const retry of recursiveRetries(program, unit))

@@ -1,7 +1,7 @@
 /** The input that the analyses of attempts and delays share, and comparisons between failure paths. */
 import type { Atom } from '../../../link/ir/index.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
-import { testsOf, type Path } from '../conditions/path.ts';
+import { encodeTest, type Path } from '../conditions/path.ts';
 import type { Iteration } from '../iterations/iteration.ts';
 
 /** The file of a retry. With a frame, the retry is analysed with the arguments of one caller. */
@@ -17,7 +17,7 @@ export interface RetryPaths {
 
 /** Whether the path evaluates this condition with this result. */
 export function takesBranch(path: Path, { value, truth }: Atom): boolean {
-  return testsOf(path).some((test) => test.value === value && test.truth === truth);
+  return path.tests.includes(encodeTest(value, truth));
 }
 
 /** The failure paths on which the condition has the opposite result. If there are none, the opposite result ends the retry. */
