@@ -149,14 +149,13 @@ it('says that check still reports a dismissed finding, with a comment that suppr
   const root = scratch({ 'package.json': '{}', 'design-review.yml': SIGNED, 'a.js': "await fetch('https://api.example/a');\n" });
   for (const id of ['a.js:1', 'no-timeout']) {
     const { stdout } = await fallacies(root, 'answer', id, '--dismiss', 'A sidecar');
-    expect(stdout).toContain('`fallacies check` still reports it');
-    expect(stdout).toContain('`// fallacies-ignore-next-line require-timeout -- REASON`');
+    expect(stdout.match(/above .+/g)).toEqual(['above a.js:1: // fallacies-ignore-next-line require-timeout -- A sidecar']);
     await fallacies(root, 'answer', id, '--remove');
   }
   expect((await fallacies(root, 'check')).code).toBe(1);
   writeFileSync(
     path.join(root, 'a.js'),
-    "// fallacies-ignore-next-line require-timeout -- REASON\nawait fetch('https://api.example/a');\n",
+    "// fallacies-ignore-next-line require-timeout -- A sidecar\nawait fetch('https://api.example/a');\n",
   );
   expect((await fallacies(root, 'check')).code).toBe(0);
 });

@@ -1,19 +1,18 @@
-/** A dismissal settles a finding for the review alone, which is easy to take for more. */
-import { namesFingerprint, type Review } from '../../../checklist/index.ts';
+/** A dismissal counts only in the review, so `answer` prints the comment that says the same to `check` and ESLint. */
+import { dismissesFinding, type Review } from '../../../checklist/index.ts';
+import { groupBy } from '../../base/group-by.ts';
 import type { Entry } from './entries.ts';
 
-/** Empty unless the entry dismisses something that `check` reports. */
+/** One note for each comment. A line takes only one comment, so that names all its rules. */
 export function dismissalNotes({ section, id, values }: Entry, review: Review | undefined): readonly string[] {
-  if (review === undefined || section !== 'triage' || values.dismissed === undefined || values.proposed) return [];
-  const ofProblem = new Set(
-    review.guidelines
-      .flatMap(({ items }) => items.flatMap(({ evidence }) => evidence))
-      .flatMap((site) => (site.risk === id ? site.fingerprint : [])),
-  );
-  const rules = review.findings
-    .filter(({ fingerprint, suppression }) => !suppression && (ofProblem.has(fingerprint) || namesFingerprint(id, fingerprint)))
-    .map(({ rule }) => rule);
-  if (rules.length === 0) return [];
-  const comment = `// fallacies-ignore-next-line ${[...new Set(rules)].join(', ')} -- REASON`;
-  return [`This holds for the review only: \`fallacies check\` still reports it. To suppress it there, put \`${comment}\` above its line.`];
+  const { dismissed, proposed, places = [] } = values;
+  if (review === undefined || section !== 'triage' || dismissed === undefined || proposed) return [];
+  const findings = review.findings.filter((finding) => !finding.suppression && dismissesFinding({ id, places }, finding));
+  const lines = [...groupBy(findings, ({ location }) => `${location.path}:${location.start.line}`)];
+  const byRules = groupBy(lines, ([, own]) => [...new Set(own.map(({ rule }) => rule))].sort().join(', '));
+  const reason = dismissed.trim().replace(/\s+/g, ' ');
+  return [...byRules].map(([rules, own]) => {
+    const where = own.map(([line]) => line).join(', ');
+    return `This holds for the review only. If \`fallacies check\` reports it too, put this above ${where}: // fallacies-ignore-next-line ${rules} -- ${reason}`;
+  });
 }

@@ -33,7 +33,6 @@ import type { Reviewer } from '../review/reviewer.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { entryDiff } from './diff-command.ts';
-import { ignoreCommentNotes } from './ignore-comments.ts';
 import { openEntries, type OpenEntry } from './open-entries.ts';
 
 /** What happened to one entry. `--format json` prints all but `section` and `name`. */
@@ -214,12 +213,7 @@ export class Recorder {
     const marksExposure = requests.some((request) => 'exposure' in request);
     const service = context.serviceReview?.service;
     return changes.map((change) => ({
-      ...outcomeOf(
-        { ...change, notes: [...(change.notes ?? []), ...ignoreCommentNotes(change, context.review)] },
-        reviewed,
-        marksExposure,
-        this.code,
-      ),
+      ...outcomeOf(change, reviewed, marksExposure, this.code),
       ...(service !== undefined && belongsToScope(change.entry) && { service }),
     }));
   }
