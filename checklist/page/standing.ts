@@ -5,7 +5,7 @@ import { count } from '../checks/evidence.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import type { RiskId } from '../guidelines/risk-kinds.ts';
 import { lineKey } from '../model/place.ts';
-import type { Evidence, GuidelineReview, OpenWork, Review, Standing } from '../model/review.ts';
+import type { BlindSpot, Evidence, GuidelineReview, OpenWork, Review, Standing } from '../model/review.ts';
 import { guidelineOfProblem } from '../sections/contradictions.ts';
 
 const MAX_NAMED = 2;
@@ -102,15 +102,21 @@ function safeguardsNotSeen(number: number, { systemRisks, services, nothingFound
     });
 }
 
-function whyUndecided({ items }: GuidelineReview, { nothingFound, blindSpots }: Review): string {
-  if (nothingFound !== undefined) return 'too little code was followed';
+/** Short, so that most reasons share a terminal's line with their guideline. */
+function whyUndecided({ items }: GuidelineReview, review: Review): string {
+  if (review.nothingFound !== undefined) return 'too little was followed';
   const evidence = items.flatMap((item) => item.evidence);
   const places = (wanted: Evidence['verdict']): number => new Set(evidence.filter(({ verdict }) => verdict === wanted).map(lineKey)).size;
-  const hiding = blindSpots.find((spot) => spot.package !== undefined && items.some(({ id }) => spot.blocks.includes(id)));
+  const hiding = review.blindSpots.filter(({ blocks }) => items.some(({ id }) => blocks.includes(id)));
+  const [hidden] = hiding.flatMap((spot) => spot.package ?? untracedPeer(spot, review) ?? []);
   if (places('accepted') > 0) return `a fault is accepted or dismissed in ${count(places('accepted'), 'place')}`;
-  if (hiding?.package !== undefined) return `${hiding.package} was not followed`;
-  if (places('unknown') > 0) return `the rules cannot tell in ${count(places('unknown'), 'place')}`;
-  return places('holds') > 0
-    ? `no fault in ${count(places('holds'), 'place')}, but rules check only a part`
-    : 'no rule found code to check';
+  if (hidden !== undefined) return `${hidden} was not followed`;
+  if (places('unknown') > 0) return `unclear in ${count(places('unknown'), 'place')}`;
+  return places('holds') > 0 ? `no fault in ${count(places('holds'), 'place')}, but rules check only a part` : 'no such code seen';
+}
+
+/** `PostgreSQL`, for a client whose calls were not found. */
+function untracedPeer({ kind, path, line }: BlindSpot, { serviceDependencies }: Review): string | undefined {
+  if (kind !== 'untraced client') return undefined;
+  return serviceDependencies.find(({ at }) => at.some((place) => place.path === path && place.line === line))?.peer;
 }

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { toChecklist } from '../../src/index.ts';
@@ -48,6 +49,27 @@ describe('a verdict', () => {
     });
     expect(toChecklist(review)).not.toMatch(/❌|partial/);
     expect(toMarkdown(review)).not.toMatch(/❌|Progress/);
+  });
+
+  it('is "not seen" for a practice that went missing since an earlier review', async () => {
+    const root = service('');
+    const earlier = await json(service("app.get('/health', (req, res) => res.end());"));
+    writeFileSync(`${root}/earlier.json`, JSON.stringify({ ...earlier, repository: (await json(root)).repository }));
+    const { stdout } = await fallacies(root, 'review', '--since', 'earlier.json');
+    expect(stdout).toMatch(/^\| 9\.2 \| holds \| ⚠ not seen \|/m);
+  });
+
+  it('names the store whose calls were not found, where that leaves it undecided', async () => {
+    const root = service("app.locals.stores[process.env.ROLE] = require('knex')({ client: 'pg', connection: process.env.DATABASE_URL });");
+    expect(await standing(root, 3)).toMatchObject({ verdict: 'not decided', reason: 'PostgreSQL was not followed' });
+    expect((await standing(service(''), 3)).reason).not.toContain('followed');
+  });
+
+  it('keeps its reason whole on the first screen of the demo', async () => {
+    const review = await json(DEMO, '--no-answers');
+    const screen = toSummary(review, { colours: false, brief: true, width: 80 });
+    expect(screen.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+    for (const { standing: one } of review.guidelines) expect(screen.replace(/\s+/g, ' ')).toContain(one.reason.split(/[;.] /)[0]);
   });
 
   it('fails for a confirmed risk, and not for a draft', async () => {

@@ -1,10 +1,21 @@
 /** The comparison with an earlier review. */
-import type { Change, ConclusionChanges, EntryChange, NewPlace, Review, ReviewChanges } from '../../../checklist/index.ts';
+import type { Change, ConclusionChanges, EntryChange, ItemVerdict, NewPlace, Review, ReviewChanges } from '../../../checklist/index.ts';
 import { count } from '../markdown-text.ts';
+import { itemVerdict } from './checklist/verdicts.ts';
 import { OUTCOMES } from './closed-risks.ts';
 import { limitedTable, type Markup, type Row, type Section } from './markup.ts';
 import { asSentence, countEach, oneLine, placeLabel, printedId } from './phrases.ts';
 import { prose, stacked, withCodeSpans } from './prose.ts';
+
+/** A comparison keeps only the JSON's word, in which a fault and a missing practice are the same. */
+const STORED_WORDS: Readonly<Record<ItemVerdict, string>> = {
+  fail: 'fails or not seen',
+  partial: 'unknown',
+  review: 'unknown',
+  accepted: 'accepted',
+  pass: 'holds',
+  'n/a': 'nothing to check',
+};
 
 /** `Since 2026-01-31: 2 new (1 from reviewers), 1 fixed, 7 unchanged (counting each location and missing practice). 1 dismissed.` */
 export function changeCounts(changes: ReviewChanges): string {
@@ -120,17 +131,20 @@ function conclusionNotes(changes: ConclusionChanges): readonly string[] {
 }
 
 /** No section unless the review was compared with another. */
-export function changeSections({ changes }: Review, markup: Markup): readonly Section[] {
+export function changeSections(review: Review, markup: Markup): readonly Section[] {
+  const { changes, guidelines } = review;
   if (changes === undefined) return [];
-  const { text, code, place, verdict } = markup;
+  const { text, code, place } = markup;
   const row = ({ message, severity, item }: Change, where: string): Row => ({
     cells: [text(message), where, text(severity), text(item)],
   });
   const added = changes.new.map((change) => row(change, place(change.at)));
   // These places are in the earlier commit, so a link would lead to the wrong line.
   const fixed = changes.fixed.map((change) => row(change, code(placeLabel(change.at))));
-  const printed = (word: string): string => (word === 'partial' ? 'unknown' : word);
-  const verdicts = changes.verdicts.map(({ item, from, to }) => ({ cells: [text(item), text(printed(from)), verdict(printed(to), to)] }));
+  const verdicts = changes.verdicts.map(({ item, from, to }) => {
+    const now = guidelines.flatMap(({ items }) => items).find(({ id }) => id === item);
+    return { cells: [text(item), STORED_WORDS[from], now ? itemVerdict(now, review, markup) : STORED_WORDS[to]] };
+  });
   const dependencies = (changes.newDependencies ?? []).map(({ service, peer, at }) => ({
     cells: [text(`${service} → ${peer}`), at ? place(at) : '–'],
   }));

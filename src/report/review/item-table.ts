@@ -6,8 +6,8 @@ import { authorOf } from './assignment.ts';
 import { changeCounts } from './changes.ts';
 import { recordedSections, reviewerRiskSection } from './checklist/recorded.ts';
 import { incompleteLine, notFollowedLine } from './checklist/unseen.ts';
-import { checklistTitle, VERDICT_COLUMNS, VERDICT_LEGEND, verdictCell } from './checklist/verdicts.ts';
-import { glancesOf, type Glance } from './checklist/work.ts';
+import { checklistTitle, itemVerdict, VERDICT_COLUMNS, VERDICT_LEGEND, verdictCell } from './checklist/verdicts.ts';
+import { glancesOf } from './checklist/work.ts';
 import { concludedEntries, contradiction, RATING_COLUMNS, ratingCells } from './conclusion.ts';
 import { bylineOf, verdictNotes } from './heading.ts';
 import { labelOf, riskLabels } from './labels.ts';
@@ -30,7 +30,7 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
     return [
       { cells: [strong(`${number}. ${title}`), verdictCell(glance, markup), text(question), rated] },
       ...items.map((item) => {
-        const result = stacked(markup, resultOf(item, glance, review, markup), itemPlaces(item, review, markup));
+        const result = stacked(markup, itemVerdict(item, review, markup), itemPlaces(item, review, markup));
         return { cells: [text(`${item.id} ${item.title}`), result, text(item.question), ''] };
       }),
     ];
@@ -55,26 +55,6 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
       ...recordedSections(review, markup),
     ]),
   });
-}
-
-/** In the words of a guideline's verdict. Only a person can say that an item does not apply. */
-function resultOf(item: ItemReview, guideline: Glance, { answers = [], systemRisks }: Review, { verdict }: Markup): string {
-  const isPractice = ({ risk }: Evidence): boolean => systemRisks.some(({ id, practice }) => id === risk && practice);
-  switch (item.verdict) {
-    case 'fail':
-      if (item.evidence.every((site) => site.verdict !== 'breaks' || isPractice(site))) return verdict('not seen', 'partial');
-      // A comment that names no owner is a question for the meeting, and no problem.
-      return guideline.verdict === 'fails' ? verdict('fails', 'fail') : verdict('to judge', 'review');
-    case 'partial':
-    case 'review':
-      return item.hotspots?.some(({ status }) => status === 'open') ? verdict('to judge', 'review') : 'unknown';
-    case 'accepted':
-      return verdict('accepted', 'accepted');
-    case 'pass':
-      return verdict('holds', 'pass');
-    case 'n/a':
-      return answers.some((answer) => answer.item === item.id && answer.status === 'applied') ? 'does not apply' : 'nothing to check';
-  }
 }
 
 /** Every failing place and open hotspot, under the id that `fallacies answer` takes, and what people recorded. */

@@ -3,7 +3,7 @@ import type { Review, ReviewedHotspotAnswer } from '../../../../checklist/index.
 import { count } from '../../markdown-text.ts';
 import { closedRiskSection, type DrawControls } from '../closed-risks.ts';
 import type { Markup, Section } from '../markup.ts';
-import { spaced } from '../prose.ts';
+import { spaced, withCodeSpans } from '../prose.ts';
 import { riskItem } from '../risk-items.ts';
 import { answerSection } from './answers.ts';
 import { entryShownAt } from './questions.ts';
@@ -49,11 +49,12 @@ export function recordedSections(review: Review, markup: Markup, drawControls?: 
   ];
 }
 
-function acceptedSection({ findings, guidelines }: Review, { text, place, list }: Markup): Section {
+function acceptedSection({ findings, guidelines }: Review, markup: Markup): Section {
+  const { text, place, list } = markup;
   const evidence = guidelines.flatMap(({ items }) => items.flatMap((item) => item.evidence));
   const rows = findings.flatMap(({ suppression, fingerprint, what, message }) => {
     const site = suppression && evidence.find((one) => one.fingerprint === fingerprint && one.verdict === 'accepted');
-    return site ? { content: spaced(place(site), text(what ?? message), text(`(${site.note})`)) } : [];
+    return site ? { content: spaced(place(site), withCodeSpans(what ?? message, markup), text(`(${site.note})`)) } : [];
   });
   return { id: 'accepted', title: `Accepted in the code (${rows.length})`, blocks: [list(rows)] };
 }

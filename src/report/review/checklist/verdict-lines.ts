@@ -12,7 +12,7 @@ import type { Glance } from './work.ts';
 
 const INDENT = '   ';
 /** Who gets a further line first, where there are few to spare. */
-const PRIORITY: readonly string[] = ['fails', 'question', 'not seen', 'to judge', 'not decided', 'holds'];
+const PRIORITY: readonly string[] = ['fails', 'not seen', 'to judge', 'not decided', 'holds', 'question'];
 
 /** Wraps plain text to at most `limit` lines, and cuts the last. */
 export function linesOf(text: string, limit: number, width: number, indent = ''): readonly string[] {
@@ -30,7 +30,11 @@ export function verdictLines(glances: readonly Glance[], palette: Palette, width
     const style = (text: string): string => text.replace(head, palette.bold).replace(label, paint(label, VERDICT_TONES[verdict]));
     return [
       { kind: verdict, text: `${head} · ${label} ${visible(reason)}`, style },
-      { kind: 'question', text: INDENT + spaced(rating && `Rating: ${ratingText(rating, conflicts)}.`, question), style: palette.dim },
+      {
+        kind: 'question',
+        text: INDENT + spaced(rating && `Rating: ${ratingText(rating, conflicts)}.`, visible(question)),
+        style: palette.dim,
+      },
     ];
   });
   const wrapped = parts
