@@ -2,6 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { Program } from '../../../src/link/values/program.ts';
 import { createProgram } from '../../../src/link/values/create.ts';
 import { defineFunctionQuery, defineLocalQuery, defineQuery } from '../../../src/link/query/query.ts';
+import { limits } from '../../../src/link/query/limits.ts';
+import { traced } from '../../../src/link/query/truncation.ts';
 import type { FunctionValue } from '../../../src/link/values/abstract.ts';
 import { programOf } from '../../support/program.ts';
 
@@ -48,6 +50,14 @@ describe('a recursive query terminates', () => {
   test('on a cycle of 2,000 nodes, without a stack overflow', () => {
     const length = 2000;
     expect(() => reached(programOf({}), { ...chain(length), [`n${length}`]: ['n0'] }, 'n0')).not.toThrow();
+  });
+
+  test('after one round of a cycle that is longer than the limit, which it records', () => {
+    const nodes = Array.from({ length: limits.query.stack * 2 }, (_, index) => `n${index}`);
+    const ring = Object.fromEntries(nodes.map((node, index) => [node, [nodes[(index + 1) % nodes.length] ?? '', 'n0']]));
+    const count = { asked: 0 };
+    expect(traced(() => reached(programOf({}), ring, 'n0', count))).toMatchObject({ trace: ['query.stack'] });
+    expect(count.asked).toBeLessThan(nodes.length * 5);
   });
 
   test('when its result never reaches a fixed point', () => {
