@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { analysis, at, finding } from '../support/analysis-literals.ts';
+import { analyse } from '../../src/engine/analyse.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -39,6 +40,44 @@ describe('explain --finding', () => {
     const { code, stderr } = await runCli(['explain', '--finding', wanted], world());
     expect(code).toBe(2);
     expect(stderr).toContain(`there is no finding '${wanted}' in 2 findings`);
+  });
+
+  describe('on real code', () => {
+    const load = 'export const load = (url) => fetch(url);\n';
+    const files = { '.git/': '', 'package.json': '{}', 'src/a.js': load, 'src/b.js': load, 'test/a.test.js': load };
+
+    async function explain(wanted: string) {
+      const judged: string[][] = [];
+      const result = await runCli(['explain', '--finding', wanted], {
+        cwd: scratch(files),
+        analyse: async (options) => {
+          const found = await analyse(options);
+          judged.push(found.files.filter((file) => file.judged).map(({ path }) => path));
+          return found;
+        },
+      });
+      return { ...result, judged };
+    }
+
+    it('judges only the file of a place, and prints what the fingerprint does', async () => {
+      const { stdout, judged, asked } = await explain('src/b.js:1');
+      expect(judged).toEqual([['src/b.js']]);
+      expect(asked.contexts).toEqual(['server']);
+      expect((await explain(/fingerprint (\w+)/.exec(stdout)[1])).stdout).toBe(stdout);
+    });
+
+    it('finds a finding outside server code', async () => {
+      expect((await explain('test/a.test.js:1')).stdout).toMatch(/^test\/a\.test\.js:1:30 .* require-timeout/);
+    });
+
+    it.each([
+      ['src/a.js:2', 1],
+      ['src/gone.js:1', 0],
+    ])('counts only the findings of the file when %s has none', async (wanted, count) => {
+      const { code, stderr } = await explain(wanted);
+      expect(stderr).toContain(`there is no finding '${wanted}' in ${count} findings of that file;`);
+      expect(code).toBe(2);
+    });
   });
 
   it('exits with 2 when explain has no argument', async () => {

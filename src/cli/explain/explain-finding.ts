@@ -22,19 +22,23 @@ const shortest = 6;
  */
 export async function explainFinding(wanted: string, given: readonly string[], { io, engine }: Session): Promise<void> {
   const selection = selectPaths(given, io.cwd);
-  const isMeant = matcher(wanted);
+  const place = typedPlace(wanted.replace(/^\.\//, ''));
+  const isMeant = place === undefined ? hasFingerprint(wanted) : ({ location }: Finding): boolean => startsAt(location, place);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  const asked = { ...selection, contexts: CONTEXTS, reportCalls: true, onProgress: progress.tell };
-  const usual = await analyse({ ...asked, preset: 'all' });
-  // ESLint's config, which this command does not read, may have the stricter options.
-  const analysis = usual.findings.some(isMeant) ? usual : await analyse({ ...asked, preset: 'strict' });
+  // A place names its file, but a fingerprint can belong to any.
+  const subset = place && ({ files: [place.file], hotspotsAnsweredBy: 'these-files' } as const);
+  const asked = { ...selection, ...(subset && { subset }), reportCalls: true, onProgress: progress.tell };
+  let analysis = await analyse({ ...asked, contexts: ['server'], preset: 'all' });
+  // The report may have covered other contexts. ESLint's config, which this command does not read, may have the stricter options.
+  for (const preset of ['all', 'strict'] as const)
+    if (!analysis.findings.some(isMeant)) analysis = await analyse({ ...asked, contexts: CONTEXTS, preset });
   await progress.clear();
   const { findings } = analysis;
   const meant = findings.filter(isMeant);
   if (meant.length === 0)
     throw new InputError(
-      `there is no finding '${wanted}' in ${String(findings.length)} findings; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12 in a saved file`,
+      `there is no finding '${wanted}' in ${String(findings.length)} findings${place ? ' of that file' : ''}; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12 in a saved file`,
     );
   const options = { colours: wantsColours(io), width: terminalWidth(io), source: sourceReader(selection.root) };
   const chains = meant.map((finding) => toChain(finding, options) + wrapMarkdown(workedExample(finding), options.width)).join('\n');
@@ -42,8 +46,6 @@ export async function explainFinding(wanted: string, given: readonly string[], {
   await io.stdout.write(chains + wrapOutline(explainImportedVersions(analysis, paths), options.width));
 }
 
-function matcher(wanted: string): (finding: Finding) => boolean {
-  const place = typedPlace(wanted);
-  if (place === undefined) return ({ fingerprint }) => wanted.length >= shortest && fingerprint.startsWith(wanted);
-  return ({ location }) => startsAt(location, { ...place, file: place.file.replace(/^\.\//, '') });
+function hasFingerprint(beginning: string): (finding: Finding) => boolean {
+  return ({ fingerprint }) => beginning.length >= shortest && fingerprint.startsWith(beginning);
 }
