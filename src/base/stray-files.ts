@@ -17,8 +17,8 @@ interface Listing {
 
 const STRAY_ENDING =
   /(?:\.(?:mdx?|markdown|adoc|rst|txt|log(?:\.\d+)?|out|err|pid|[ct]sv|jsonl|ndjson|sarif|html?|xml|pdf|png|jpe?g|gif|svg|webp|zip|diff|patch|bak|orig|rej|tmp|sw[a-p]|DS_Store|eslintcache|tsbuildinfo)|~)$/i;
-/** With the lock of `answer`. */
-const ANSWERS_FILE = /^design-review\.ya?ml(?:\.lock)?$/;
+/** The answers and the baseline, with their locks. They are read by their paths, and applied after the analysis. */
+const OWN_FILE = /^(?:design-review\.ya?ml|fallacies-baseline\.json)(?:\.lock)?$/;
 /** Any other JSON file may be a manifest or hold settings. */
 const OUTPUT_NAME = /(?:^|\/)(?:out|output|results?|review|findings|answers|list|notes|log|te?mp|scratch)[-_.]?\d*(?:\.json)?$/i;
 const CONFIGURATION_FOLDER = /(?:k8s|kube|deploy|manifests|conf|setting|templates).*\//i;
@@ -44,7 +44,7 @@ export function isSavedOutput(path: string): boolean {
 
 /** The path is relative to the root. */
 export function isStrayFile(path: string): boolean {
-  if (ANSWERS_FILE.test(path) || isSavedOutput(path)) return true;
+  if (OWN_FILE.test(path) || isSavedOutput(path)) return true;
   return STRAY_ENDING.test(path) && !SEARCHED_FILES.some((pattern) => pattern.test(path));
 }
 

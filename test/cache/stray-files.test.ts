@@ -42,6 +42,16 @@ describe.each(['review', 'check'])('the cached result of %s', (command) => {
     expect(await isCached(root, cache)).toBe(true);
   });
 
+  it('survives the first baseline, which is still applied', async () => {
+    const [root, cache] = [scratch(SMALL), scratch()];
+    await cached(root, cache, command);
+    expect((await fallacies(root, 'baseline')).code).toBe(0);
+    expect(await isCached(root, cache)).toBe(true);
+    expect((await fallacies(root, 'check', '--cache-location', cache)).code).toBe(0);
+    rmSync(path.join(root, 'fallacies-baseline.json'));
+    expect((await fallacies(root, 'check', '--cache-location', cache)).code).toBe(1);
+  });
+
   it.each([
     ['a stray file', writeStrays, true],
     ['a source file in a folder of notes', (root: string) => write(root, 'notes/new.js', ''), false],
