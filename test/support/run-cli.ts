@@ -20,6 +20,8 @@ export interface CliWorld {
   readonly terminal?: boolean;
   readonly analysis?: Analysis;
   readonly analyse?: Engine['analyse'];
+  /** Hears each text as it is written to standard output. */
+  readonly onStdout?: (text: string) => void;
 }
 
 /** Runs a command line in this process, with an engine that answers with a literal. */
@@ -34,6 +36,7 @@ export async function runCli(
     write: async (text) => {
       await Promise.resolve();
       written[name] += text;
+      if (name === 'stdout') world.onStdout?.(text);
     },
   });
   const io: Io = {

@@ -158,7 +158,7 @@ export function describeExcluded({ excluded }: Drafts): readonly string[] {
 
 export function outcomesAsJson(outcomes: readonly Outcome[], missing: readonly string[] | undefined, plan?: ImportPlan): string {
   return asJson({
-    entries: outcomes.map((outcome) => ({ ...outcome, section: undefined, name: undefined })),
+    entries: outcomes.map((outcome) => ({ ...outcome, section: undefined, name: undefined, contestable: undefined })),
     missing,
     unchanged: plan?.unchanged,
     conflicts: plan?.conflicts,

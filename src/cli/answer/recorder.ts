@@ -35,7 +35,7 @@ import type { Session } from '../session.ts';
 import { entryDiff } from './diff-command.ts';
 import { openEntries, type OpenEntry } from './open-entries.ts';
 
-/** What happened to one entry. `--format json` prints all but `section` and `name`. */
+/** What happened to one entry. `--format json` prints all but `section`, `name` and `contestable`. */
 export interface Outcome {
   readonly section: Section;
   /** What people call it: its label, a dependency's name, or else its ids. */
@@ -56,7 +56,9 @@ export interface Outcome {
   readonly outcome?: string;
   /** What the change means for other entries, and which risks cite the same lines. */
   readonly notes?: readonly string[];
-  /** Why the answer does not count. */
+  /** The checklist item, if the code could contradict this answer to it. */
+  readonly contestable?: string;
+  /** Why the answer does not count. `withProblems` adds it. */
   readonly problem?: string;
 }
 
@@ -209,13 +211,22 @@ export class Recorder {
       return changed.edits;
     });
     this.#expectsPayments = false;
-    const reviewed = changes.some(canBeContradicted) ? await this.repositoryReview() : undefined;
     const marksExposure = requests.some((request) => 'exposure' in request);
     const service = context.serviceReview?.service;
     return changes.map((change) => ({
-      ...outcomeOf(change, reviewed, marksExposure, this.code),
+      ...outcomeOf(change, marksExposure, this.code),
       ...(service !== undefined && belongsToScope(change.entry) && { service }),
     }));
+  }
+
+  /** Adds what contradicts each saved answer. That can take a whole review, so tell the user first that they are saved. */
+  async withProblems(outcomes: readonly Outcome[]): Promise<readonly Outcome[]> {
+    if (outcomes.every(({ contestable }) => contestable === undefined)) return outcomes;
+    const { answers = [] } = await this.repositoryReview();
+    return outcomes.map((outcome) => {
+      const problem = answers.find(({ item }) => item === outcome.contestable)?.problem;
+      return problem ? { ...outcome, problem } : outcome;
+    });
   }
 }
 
@@ -223,11 +234,10 @@ function canBeContradicted({ action, entry: { section, values } }: Change): bool
   return action !== 'removed' && section === 'answers' && values.answer !== 'no' && !values.proposed;
 }
 
-function outcomeOf(change: Change, review: Review | undefined, marksExposure: boolean, { citations }: CodeBase): Outcome {
+function outcomeOf(change: Change, marksExposure: boolean, { citations }: CodeBase): Outcome {
   const { action, entry, label, notes = [] } = change;
   const { outcome, exposure, places = [] } = entry.values;
   const lostPlaces = places.filter((place) => place.digest !== undefined && isLost(citations.resolve(place))).map(formatPlace);
-  const problem = canBeContradicted(change) ? review?.answers?.find(({ item }) => item === entry.id)?.problem : undefined;
   const ids = recordedIds(entry).map(printedId);
   return {
     section: entry.section,
@@ -241,6 +251,6 @@ function outcomeOf(change: Change, review: Review | undefined, marksExposure: bo
     ...(lostPlaces.length > 0 && { lostPlaces }),
     ...(outcome && { outcome: outcomeText(entry.values) }),
     ...(notes.length > 0 && { notes }),
-    ...(problem && { problem }),
+    ...(canBeContradicted(change) && { contestable: entry.id }),
   };
 }

@@ -318,25 +318,26 @@ async function printOutcomes(recorder: Recorder, outcomes: readonly Outcome[], {
   for (const warning of exposureWarnings(outcomes)) await io.stderr.write(`warning: ${visible(warning)}\n`);
   const hasDrafts = outcomes.some(({ action, proposed, outcome }) => proposed && !outcome && action !== 'removed');
   const fillsPage = plan !== undefined || outcomes.some(({ section }) => ['hotspots', 'guidelines', 'conclusion'].includes(section));
-  const missing = await afterWriting(io, async () => {
-    const gaps = await recorder.missing(hasDrafts);
-    if (gaps === undefined && fillsPage && format === 'text') await io.stdout.write(progressAsText(await recorder.review(), width));
-    return gaps;
+  const { judged = outcomes, missing } = await afterWriting(io, async () => {
+    const reviewed = { judged: await recorder.withProblems(outcomes), missing: await recorder.missing(hasDrafts) };
+    const showsProgress = reviewed.missing === undefined && fillsPage && format === 'text';
+    if (showsProgress) await io.stdout.write(progressAsText(await recorder.review(), width));
+    return reviewed;
   });
   const drafts = isBatch || missing !== undefined ? ownEntries(recorder).filter(({ values }) => isDraft(values)) : [];
   await io.stdout.write(
-    format === 'json' ? outcomesAsJson(outcomes, missing, plan) : missingAsText(missing, width) + unconfirmedAsText(drafts, width),
+    format === 'json' ? outcomesAsJson(judged, missing, plan) : missingAsText(missing, width) + unconfirmedAsText(drafts, width),
   );
-  await io.stderr.write(outcomes.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));
+  await io.stderr.write(judged.map(({ problem }) => (problem ? `warning: ${visible(problem)} It does not count.\n` : '')).join(''));
 }
 
 /** Exit code 2 means that nothing was written, so a review that cannot run is only a warning here. */
-async function afterWriting<Result>(io: Io, work: () => Promise<Result>): Promise<Result | undefined> {
+async function afterWriting<Result>(io: Io, work: () => Promise<Result>): Promise<Partial<Result>> {
   try {
     return await work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     await io.stderr.write(`warning: cannot tell what the review still lacks: ${visible(error.message)}\n`);
-    return undefined;
+    return {};
   }
 }

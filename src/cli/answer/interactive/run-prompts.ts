@@ -7,7 +7,7 @@ import type { Terminal } from '../../io.ts';
 import { confirmationOf, readDrafts } from '../drafts.ts';
 import { confirmedRisks, type OpenEntry } from '../open-entries.ts';
 import { countDrafts, countOf, describeExcluded, describeOutcome } from '../output.ts';
-import type { Recorder } from '../recorder.ts';
+import type { Outcome, Recorder } from '../recorder.ts';
 import { ANSWER_CHOICES, choicesFor, promptFor, RISK_CHOICES, type Decision } from './decisions.ts';
 import { Dialog, Quit } from './dialog.ts';
 import { Forms, type Fields } from './forms.ts';
@@ -233,25 +233,27 @@ class Walkthrough {
 
   /** False if they were refused, after saying why. */
   async #record(requests: readonly Request[]): Promise<boolean> {
+    let outcomes: readonly Outcome[];
     try {
-      const outcomes = await this.#recorder.record(requests.map((request) => ({ ...request, proposed: this.#proposed })));
-      this.#dialog.say(
-        'success',
-        outcomes.map((outcome) => describeOutcome(outcome)),
-      );
-      for (const id of outcomes.flatMap(({ ids }) => ids)) this.#answered.add(id);
-      this.#hasChangedOthers ||= outcomes.some(({ action, outcome }) => action === 'removed' || outcome !== undefined);
-      this.#dialog.say(
-        'message',
-        outcomes.flatMap(({ notes = [] }) => notes),
-      );
-      await this.#dialog.alert(outcomes.flatMap(({ problem }) => problem ?? []));
-      return true;
+      outcomes = await this.#recorder.record(requests.map((request) => ({ ...request, proposed: this.#proposed })));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       await this.#dialog.alert(`Not saved: ${error.message}`.split('\n'));
       return false;
     }
+    this.#dialog.say(
+      'success',
+      outcomes.map((outcome) => describeOutcome(outcome)),
+    );
+    for (const id of outcomes.flatMap(({ ids }) => ids)) this.#answered.add(id);
+    this.#hasChangedOthers ||= outcomes.some(({ action, outcome }) => action === 'removed' || outcome !== undefined);
+    this.#dialog.say(
+      'message',
+      outcomes.flatMap(({ notes = [] }) => notes),
+    );
+    const judged = await this.#recorder.withProblems(outcomes);
+    await this.#dialog.alert(judged.flatMap(({ problem }) => problem ?? []));
+    return true;
   }
 }
 
