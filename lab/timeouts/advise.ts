@@ -15,6 +15,7 @@ interface Edit {
 /** The fields of the JSON report that the lab reads. */
 interface Finding {
   readonly rule: string;
+  readonly messageId: string;
   readonly fingerprint: string;
   readonly location: { readonly path: string };
   readonly fix: string;
@@ -59,10 +60,16 @@ function givenSource({ wrong, explained, source }: Form): string | undefined {
   return module === undefined ? wrong?.source : source.replace(/^.*/, module.code.replaceAll(/\d{5}/g, String(USUAL_MS)));
 }
 
-/** The setting would also give a duration to advice that has none, so it is used only in place of 30 s. */
+/**
+ * The setting would also give a duration to advice that has none, so it is used only in place of 30 s, and where a form
+ * without a slot turns its timeout off: `timeout: 0` gets an edit only from the setting.
+ */
 async function shortened(forms: readonly Form[]): Promise<readonly Finding[]> {
   const [usual, short] = await Promise.all([check(forms, {}), check(forms, { suggestedTimeout: USUAL_MS })]);
-  return usual.map((one) => (one.fix.includes('30000') ? (short.find(({ fingerprint }) => fingerprint === one.fingerprint) ?? one) : one));
+  const withSlot = forms.flatMap(({ source }, index) => (source.includes('/*OPT*/') ? `service-${index}/${MODULE}` : []));
+  const takesSetting = ({ fix, messageId, location }: Finding): boolean =>
+    fix.includes('30000') || (messageId === 'disabled' && !withSlot.includes(location.path));
+  return usual.map((one) => (takesSetting(one) ? (short.find(({ fingerprint }) => fingerprint === one.fingerprint) ?? one) : one));
 }
 
 async function check(forms: readonly Form[], settings: object): Promise<readonly Finding[]> {

@@ -87,35 +87,32 @@ const CREATIONS = ['new Redis', 'Redis.createClient'].flatMap((callee) =>
   ['{ host, port }', 'url', 'port, host'].map((list) => `${callee}(${list})`),
 );
 
-const BULL_OPTIONS = '{ redis: { host, port } }';
-const createClient = (ordinary: string, waiting: string): string =>
-  `{ createClient: (type) => new Redis({ host, port, ...(type === 'client' ? { ${ordinary} } : { ${waiting} }) }) }`;
+const BULL_OPTIONS = "redis: { host, port, keyPrefix: 'shop' }";
 
 /** A queue that also processes its jobs, so that it opens all three connections. */
 const bull = form(
   'redis',
   ['bull', 'ioredis'],
   [
-    `import Queue from 'bull'; import Redis from 'ioredis'; const queue = new Queue(crypto.randomUUID(), ${BULL_OPTIONS});`,
+    `import Queue from 'bull'; import Redis from 'ioredis'; const queue = new Queue(crypto.randomUUID(), { ${BULL_OPTIONS}, /*OPT*/ });`,
     "queue.on('error', console.error); queue.process(async ({ data }) => data.id).catch(console.error);",
     readWrite('await queue.add({ id }); return id;'),
     work('await sleep(3 * T); return await (await queue.add({ id })).finished();'),
   ],
-  {
-    follow(source, { text }) {
-      const [, ordinary = '', waiting = ''] = /Add `(.+?)` if .* otherwise `(.+?)`/.exec(text) ?? [];
-      return source.replace(BULL_OPTIONS, createClient(ordinary, waiting));
-    },
-  },
 );
 
 export const otherRedisForms: Forms = {
   bull,
-  'bull: plain waiting connections': {
-    ...bull,
-    trials: ['work'],
-    wrong: { source: bull.source.replace(BULL_OPTIONS, createClient('commandTimeout: 5000', '')), harms: 'work' },
-  },
+  'bull: plain waiting connections': wrongCure(
+    bull,
+    "createClient: (type) => new Redis({ host, port, ...(type === 'client' && { commandTimeout: 5000 }) })",
+    'work',
+  ),
+  'bull: own settings': wrongCure(
+    bull,
+    "createClient: () => new Redis({ host, port, keyPrefix: 'shop', enableReadyCheck: false, maxRetriesPerRequest: null })",
+    'work',
+  ),
   ...Object.fromEntries(
     (['ioredis', 'ioredis-6', 'iovalkey'] as const).flatMap((name) =>
       CREATIONS.map((create) => [`${name}: ${create}`, ioredis(COMMANDS, create, name)]),
