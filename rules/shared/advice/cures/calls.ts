@@ -99,7 +99,7 @@ export const callCures = {
         'While it reconnects, commands wait. If the service must work without Redis, set `{setting}`, and handle failed commands.',
       givesUp: 'Let `{strategy}` reconnect without limit; or exit when it gives up, if a supervisor restarts the process.',
       neverReconnects:
-        "Log each `'error'`, and let the first connect fail as it does now. Reconnect with backoff, only on `'{event}'` or a failed reconnect, and never once you are shutting down: closing it yourself can emit that event too. Keep a single timer for that, or one drop opens several clients, and clear it at shutdown. Use the new client only once it has connected; then subscribe again, and reset the delay. Or exit, if a supervisor restarts the process.",
+        "Log each `'error'`, and let the first connect fail as it does now. Reconnect with backoff, only on `'{event}'` or a failed reconnect, and never once you are shutting down: closing it yourself can emit that event too. Keep a single timer for that, or one drop opens several clients. At shutdown, clear it, and catch any error from closing a client that has dropped. Use the new client only once it has connected; then subscribe again, and reset the delay. Or exit, if a supervisor restarts the process.",
       preferPool:
         "If no query needs this one session, as a transaction or `LISTEN` does, use a pool, and test it at the start with a query instead of `connect()`. A pool of pg needs `.on('error', (error) => console.error(error.message))`. Otherwise do as follows.",
       recovery:
