@@ -60,3 +60,17 @@ it("prints no example of another library's cure", async () => {
   const code = "import amqp from 'amqplib'; export const broker = await amqp.connect(process.env.BROKER_URL);";
   expect(await explained('require-error-listener', code, { amqplib: '2.4.6' })).not.toContain('```');
 });
+
+it('prints no example that gives up for a reconnect, which must go on', async () => {
+  const reconnect = `import WebSocket from 'ws';
+    function connect() { const socket = new WebSocket(process.env.FEED); socket.on('close', () => setTimeout(connect, 1000)); } connect();`;
+  expect(await explained('require-backoff', reconnect)).not.toContain('```');
+  const [wrong] = codeIn(rulePage('require-backoff'));
+  expect(await explained('require-backoff', wrong.slice(6, -3))).toContain('attempt === 5');
+});
+
+it("prints the code of Bull's backoff function", async () => {
+  const code = `import Queue from 'bull'; const mails = new Queue('mails');
+    export const send = () => mails.add({}, { attempts: 5, backoff: { type: 'exponential', delay: 1000 } });`;
+  expect(await explained('require-jitter', code, { bull: '4.16.5' })).toContain('(attemptsMade) =>');
+});

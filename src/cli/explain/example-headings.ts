@@ -1,6 +1,7 @@
 /** Says which example on a rule's page shows the fix of a finding. */
 import { cures } from '../../../rules/shared/advice/cures.ts';
 import { moneyExamples } from '../../../rules/shared/advice/money-examples.ts';
+import { retryNotes } from '../../../rules/shared/advice/retry-notes.ts';
 import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { adviceOf } from '../../base/advice.ts';
 
@@ -22,6 +23,7 @@ export const EXAMPLES: Readonly<Record<string, readonly Row[]>> = {
   'require-jitter': [
     ['A loop that waits for a lock', cures.backoff.variants.addedJitter, 'contention'],
     ['A queue that has an option', 'backoff.jitter'],
+    ['A queue that has an option', 'settings.backoffStrategies'],
     ['A client that takes a function', 'retryStrategy'],
     ['Right', cures.backoff.variants.addedJitter],
   ],
@@ -57,11 +59,26 @@ export const EXAMPLES: Readonly<Record<string, readonly Row[]>> = {
     ['A webhook whose sender retries', cures.lateAcknowledgement.variants.webhook],
     ['Right', 'cknowledge'],
   ],
+  'require-lock-ttl': [
+    ['Right', '', 'none'],
+    ['Right', '', 'later'],
+    ['Right', '', 'unreadReply'],
+  ],
   'no-stale-event-write': [
     ['Right', cures.forwardStatus.fix],
     ['Other fixes', ''],
   ],
 };
+
+/** Parts of fixes that their rule's "Right" contradicts: it gives up after five attempts, say, where a reconnect must go on. */
+const CONTRADICTED: readonly string[] = [
+  cures.backoff.variants.reconnect,
+  cures.backoff.variants.row,
+  cures.backoff.variants.job,
+  retryNotes.reset.text,
+  idempotencyKey.variants.withoutTime,
+  cures.insertResult.fix,
+];
 
 /** A fix about money names its examples, which may be on another rule's page. */
 export function headingsFor(finding: Finding): { readonly rule: string; readonly headings: readonly string[] } {
@@ -69,6 +86,7 @@ export function headingsFor(finding: Finding): { readonly rule: string; readonly
   const advice = adviceOf(finding);
   const named = Object.values(moneyExamples).find(({ text }) => advice.includes(text));
   if (named !== undefined) return named;
+  if (CONTRADICTED.some((part) => advice.includes(part))) return { rule, headings: [] };
   const isShown = (part: Row[1]): boolean => (typeof part === 'string' ? advice.includes(part) : part.test(advice));
   const rows = (EXAMPLES[rule] ?? [['Right', '']]).filter(([, part, only = messageId]) => isShown(part) && only === messageId);
   const [first] = rows;
