@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Command } from 'commander';
-import { changesOf, totalsOf, type Pair } from './changes.ts';
+import { changesOf, slowdownOf, totalsOf, type Pair } from './changes.ts';
 import { outcomeOf, type Outcome } from './outcome.ts';
 
 const CHECKOUT = path.resolve(import.meta.dirname, '../..');
@@ -14,7 +14,7 @@ const command = new Command('sweep')
   .option('--list <file>', 'one OWNER/NAME a line, and its commit after a tab', path.join(CHECKOUT, 'bench/sweep.tsv'))
   .option('--only <pattern>', 'only the repositories whose name matches this regular expression', '')
   .option('--review', 'also look for internal faults in the review', false)
-  .option('--reuse', "take the base's outcomes from its dist/swept; the CPU times are then not side by side", false)
+  .option('--reuse', "take the base's outcomes from its dist/swept; only the second run of a slower repository is then side by side", false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse();
 const options = command.opts<{ base: string; build: string; list: string; only: string; review: boolean; reuse: boolean }>();
@@ -43,6 +43,12 @@ async function pairFor(root: string): Promise<Pair> {
   return { before, after: { ...after, faults: [...after.faults, ...inReview] } };
 }
 
+/** Side by side even with `--reuse`, whose stored times are from another day. */
+async function timedAgain(root: string): Promise<Pair> {
+  const [before, after] = await Promise.all([outcomeOf(options.base, 'check', root), outcomeOf(options.build, 'check', root)]);
+  return { before, after };
+}
+
 function requirePaths(paths: readonly string[]): void {
   const missing = paths.filter((one) => !existsSync(one));
   if (missing.length > 0) command.error(missing.map((one) => `${one} does not exist`).join('\n'));
@@ -55,12 +61,15 @@ requirePaths(roots);
 
 const pairs: Pair[] = [];
 let hasChanged = false;
+let slower = 0;
 for (const root of roots) {
   const pair = await pairFor(root);
   pairs.push(pair);
-  const changes = changesOf(pair);
+  const slowdown = await slowdownOf(pair, () => timedAgain(root));
+  if (slowdown !== undefined) slower += 1;
+  const changes = changesOf(pair).concat(slowdown ?? []);
   hasChanged ||= changes.length > 0;
   if (changes.length > 0) console.log([path.basename(root), ...changes].join('\n  '));
 }
-console.log(totalsOf(pairs).join('\n'));
+console.log(totalsOf(pairs, slower).join('\n'));
 process.exitCode = Number(hasChanged);
