@@ -173,7 +173,13 @@ function clientsThatDiffer(sites: readonly DeadlineSite[]): string | undefined {
 /** False where `timeoutText` tells the reader where the timeout is decided, or that the code is unused. */
 function saysOnlyUnknown(site: DeadlineSite): boolean {
   const { deadline } = site;
-  return deadline.kind === 'unknown' && deadline.open !== 'url' && deadline.elsewhere !== true && !isInUnusedCode(site);
+  return (
+    deadline.kind === 'unknown' &&
+    deadline.open !== 'url' &&
+    deadline.open !== 'heartbeats' &&
+    deadline.elsewhere !== true &&
+    !isInUnusedCode(site)
+  );
 }
 
 function timeoutText(site: DeadlineSite): readonly string[] {
@@ -181,6 +187,7 @@ function timeoutText(site: DeadlineSite): readonly string[] {
   if (deadline.kind === 'none') return [deadline.onSomePaths ? 'no timeout on some calls' : 'no timeout'];
   if (isInUnusedCode(site)) return ['timeout not checked: no server code was seen to use it'];
   if (deadline.kind === 'unknown' && deadline.open === 'url') return [UNLESS_URL];
+  if (deadline.kind === 'unknown' && deadline.open === 'heartbeats') return ['no timeout while heartbeats succeed'];
   if (deadline.kind === 'unknown' && deadline.elsewhere === true) return ['timeout left to its callers'];
   if (deadline.kind === 'set' && (deadline.ms ?? deadline.perCallMs ?? deadline.requestMs) === undefined)
     return ['timeout set, value unknown'];

@@ -69,6 +69,8 @@ export interface DeadlineProof<Library, With> {
   readonly reads?: (packages: Packages<Library, With>) => unknown;
   /** How long the default is waited for, ms; absent: the watchdog's three seconds. */
   readonly patience?: number;
+  /** The client checks its server on a second connection. A long run then also silences the call's connection alone. */
+  readonly heartbeats?: true;
   /** A call that the server is slow to answer, for deadlines which the server enforces. */
   readonly slow?: MakeCall<Library, With>;
 }

@@ -10,6 +10,8 @@ export interface Tried {
   readonly drip?: Watched;
   /** A real server falls silent after the handshake. */
   readonly mute?: Watched;
+  /** One connection to a real server falls silent, and the others go on. */
+  readonly cut?: Watched;
   /** A real server is slow. */
   readonly slow?: Watched;
 }

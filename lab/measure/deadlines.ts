@@ -45,12 +45,13 @@ export async function measureLong<Library, With>(
 ): Promise<Found[1]> {
   const trials = new Trials(packages, proof, daemon);
   const longest = Math.max(patience, proof.patience ?? 0);
-  const [silent, mute, bodies] = await Promise.all([
+  const [silent, mute, cut, bodies] = await Promise.all([
     trials.silent(NOTHING, proof.call, longest),
     trials.mute(NOTHING, proof.call, longest),
+    trials.cut(NOTHING, longest),
     trials.bodies(NOTHING, proof.call, longest),
   ]);
-  return found(packages, { silent, ...(mute && { mute }), ...bodies }, proof.reads);
+  return found(packages, { silent, ...(mute && { mute }), ...(cut && { cut }), ...bodies }, proof.reads);
 }
 
 function found<Library, With>(packages: Packages<Library, With>, tried: Tried, reads: DeadlineProof<Library, With>['reads']): Found[1] {

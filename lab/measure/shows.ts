@@ -27,8 +27,8 @@ import { growthOf, hasJitter } from './delays.ts';
 export const ENDLESS = 300;
 
 /** What tells whether there is a limit: a connection that stands and falls silent; a handshake that is not answered tells of the connect alone. */
-export function decisive({ silent, mute }: Tried): Watched | undefined {
-  return mute ?? silent;
+export function decisive({ silent, mute, cut }: Tried): Watched | undefined {
+  return cut ?? mute ?? silent;
 }
 
 export function ofDefault({ reads, ...tried }: DefaultMeasured): DefaultShows {
@@ -47,7 +47,7 @@ export function ofOption({ off = {}, silent, stall, drip, mute, slow }: OptionMe
   return { coverage: coverageOf(tried), ...(pending.length > 0 && { off: pending }), ...(ended.length > 0 && { notOff: ended }) };
 }
 
-function present(tried: Readonly<Record<keyof Tried, Watched | undefined>>): Tried {
+function present(tried: Readonly<Record<Exclude<keyof Tried, 'cut'>, Watched | undefined>>): Tried {
   return Object.fromEntries(Object.entries(tried).filter(([, watched]) => watched !== undefined));
 }
 

@@ -62,6 +62,13 @@ export class Trials<Library, With> {
     return this.#against(proxy, given, call, { patience, mute: proxy.mute });
   }
 
+  /** Only the call's own connection falls silent, so heartbeats on another are still answered. */
+  async cut(given: Given<Library, With>, patience: number): Promise<Watched | undefined> {
+    if (this.#daemon === undefined || this.#proof.heartbeats !== true) return undefined;
+    const proxy = await muting(this.#daemon.port, 'connection');
+    return this.#against(proxy, given, this.#proof.call, { patience, mute: proxy.mute });
+  }
+
   async #against(
     server: LocalServer,
     given: Given<Library, With>,

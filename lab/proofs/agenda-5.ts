@@ -9,6 +9,7 @@ export interface Agenda {
 export function databaseDeadline<Library>(classOf: (lib: Library) => Class<Agenda>): DeadlineProof<Library, unknown> {
   return {
     server: 'mongodb',
+    heartbeats: true,
     call: async ({ lib, port, options, mute }) => {
       const { db } = options as { readonly db?: object };
       const agenda = new (classOf(lib))({ db: { address: `mongodb://127.0.0.1:${port}/test?directConnection=true`, ...db } });

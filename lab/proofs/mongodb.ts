@@ -32,6 +32,7 @@ export default proof<Mongo>({
   deadlines: {
     operation: {
       ...operation,
+      heartbeats: true,
       options: {
         // A read is sent again, and waits for another server.
         socketTimeoutMS: { value: 500, beside: { retryReads: false } },

@@ -76,6 +76,7 @@ export default proof<Library>({
   deadlines: {
     operation: {
       server: 'mongodb',
+      heartbeats: true,
       call: find,
       options: {
         // A read is sent again, and waits for another server.

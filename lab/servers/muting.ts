@@ -1,4 +1,4 @@
-import { connect } from 'node:net';
+import { connect, type Socket } from 'node:net';
 import { listen, type LocalServer } from './listen.ts';
 
 export interface MutingProxy extends LocalServer {
@@ -6,25 +6,31 @@ export interface MutingProxy extends LocalServer {
   readonly mute: () => void;
 }
 
+/** What falls silent: the whole server, or only the first connection that sends something after `mute()`. */
+export type Muted = 'server' | 'connection';
+
 /** Stands before a real server, and lets it fall silent after the handshake. */
-export async function muting(port: number): Promise<MutingProxy> {
-  let isMute = false;
+export async function muting(port: number, muted: Muted = 'server'): Promise<MutingProxy> {
+  let isAsked = false;
+  let first: Socket | undefined;
   const proxy = await listen((client) => {
     const server = connect(port, '127.0.0.1');
+    const isMute = (): boolean => (muted === 'server' ? isAsked : first === client);
     client.on('data', (chunk) => {
-      if (!isMute) server.write(chunk);
+      if (isAsked) first ??= client;
+      if (!isMute()) server.write(chunk);
     });
     server.on('data', (chunk) => {
-      if (!isMute) client.write(chunk);
+      if (!isMute()) client.write(chunk);
     });
     server.on('error', () => client.destroy());
     server.on('close', () => {
-      if (!isMute) client.destroy();
+      if (!isMute()) client.destroy();
     });
     client.on('close', () => server.destroy());
   });
   const mute = (): void => {
-    isMute = true;
+    isAsked = true;
   };
   return { ...proxy, mute };
 }

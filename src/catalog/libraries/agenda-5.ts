@@ -1,4 +1,5 @@
 import agenda from './agenda.ts';
+import mongodb from './mongodb.ts';
 import type { LibraryFacts } from '../schema.ts';
 import { firstArgument, jobs } from '../shared/brokers.ts';
 
@@ -23,9 +24,7 @@ export default {
   deadlines: {
     database: {
       byDefault: {
-        kind: 'finite',
-        ms: 40_000,
-        coverage: 'idle',
+        ...mongodb.deadlines.operation.byDefault,
         evidence: [{ kind: 'proven', result: 'lab/results/agenda-5.json#deadlines.database.byDefault' }],
       },
       options: [

@@ -12,6 +12,7 @@ import {
   isTimeoutAddedToOptions,
   perCallOutcome,
   setIndirectly,
+  isLeftToHeartbeats,
   toDeadline,
   type RemoteCallee,
 } from '../deadlines/index.ts';
@@ -27,7 +28,7 @@ export function remoteTime(program: Program, ref: CallRef, callee: RemoteCallee,
   const facts = deadlineFacts(callee.library, operation) ?? client?.facts;
   const seen = unknownIfSetIndirectly(program, toDeadline(configuredOutcome(program, ref, callee), facts), facts, [ref, client?.creation]);
   // A Mongoose model is not traced to its connection, whose options may replace the library's default.
-  const mayBeReplaced = client === undefined && seen.kind === 'default';
+  const mayBeReplaced = client === undefined && (seen.kind === 'default' || isLeftToHeartbeats(seen));
   const deadline = isShown || mayBeReplaced ? reconcileWithSite(program, ref, callee, seen) : seen;
   const own = perCallOutcome(program, ref, callee, client).kind === 'set';
   const until = own ? signalOf(program, ref) : undefined;

@@ -26,6 +26,7 @@ export function toDeadline(outcome: Outcome, facts: DeadlineFacts | undefined): 
     case 'partial': {
       const { timeout } = outcome;
       const otherwise = defaultDeadline(facts);
+      if (isLeftToHeartbeats(otherwise)) return otherwise;
       if (otherwise.kind !== 'default')
         return { kind: 'none', cause: 'nothing-set', onSomePaths: true, says: `${timeout.how} is set on some paths only` };
       // The other paths keep the library's default, so the weaker of the two limits counts.
@@ -48,8 +49,13 @@ export function toDeadline(outcome: Outcome, facts: DeadlineFacts | undefined): 
 export function defaultDeadline(facts: DeadlineFacts | undefined): Deadline {
   if (facts === undefined) return { kind: 'unknown', reason: 'the default is not known' };
   if (facts.byDefault.kind === 'finite') return { kind: 'default', ms: facts.byDefault.ms, coverage: facts.byDefault.coverage };
-  const { says, on } = facts.byDefault;
+  const { says, on, heartbeats } = facts.byDefault;
+  if (heartbeats === true) return { kind: 'unknown', reason: 'only a failed heartbeat ends a stalled call', open: 'heartbeats' };
   return { kind: 'none', cause: 'nothing-set', ...(says !== undefined && { says }), ...(on && { on }) };
+}
+
+export function isLeftToHeartbeats(deadline: Deadline): boolean {
+  return deadline.kind === 'unknown' && deadline.open === 'heartbeats';
 }
 
 /** Whether the callers of the enclosing function choose the timeout or its length. */

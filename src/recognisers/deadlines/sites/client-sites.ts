@@ -19,7 +19,7 @@ import { isUnawaitedTelemetry } from '../exemptions/unawaited-calls.ts';
 import { verifiesSignatures } from '../exemptions/unused-clients.ts';
 import { deadlineFacts } from '../model/callees.ts';
 import { clientCreatedAt, transportClientOf, type Client } from '../model/client.ts';
-import { toDeadline } from '../model/deadline.ts';
+import { isLeftToHeartbeats, toDeadline } from '../model/deadline.ts';
 import type { Advised } from '../model/hazard.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { describeLibraryCall, filesOfCalls, relatedCalls, SITE_DEFAULTS } from '../model/site.ts';
@@ -116,6 +116,7 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
   if (deadline.kind === 'unknown' && dependsOnUrl(client, outcome)) {
     return clientExemption(program, client, facts, uses) ?? { ...deadline, open: 'url' };
   }
+  if (isLeftToHeartbeats(deadline)) return clientExemption(program, client, facts, uses) ?? deadline;
   if (deadline.kind === 'none' && uses.length === 0 && verifiesSignatures(program, client))
     return { kind: 'unknown', reason: 'it is only seen to verify signatures' };
   if (isPartial(deadline) && uses.length > 0 && uses.every((use) => limitsWholeAttempt(program, use))) {

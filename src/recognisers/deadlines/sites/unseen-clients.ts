@@ -91,7 +91,7 @@ function familyAt(program: Program, ref: CallRef, callee: Callee): string | unde
     const { on, operation, library } = callee;
     // A socket that is passed in is already connected, often by the other side.
     if (library.category === 'realtime') return undefined;
-    const mayHang = Object.values(library.deadlines ?? {}).some(({ byDefault }) => byDefault.kind === 'none');
+    const mayHang = Object.values(library.deadlines ?? {}).some(({ byDefault }) => byDefault.kind === 'none' && !byDefault.heartbeats);
     const needsTimeout = mayHang && operation.judged === 'client' && operation.blocking !== true && operation.stream !== true;
     return needsTimeout && on?.injected === true && !isInjectedWithoutModule(program, callee) ? familyOf(library) : undefined;
   }
