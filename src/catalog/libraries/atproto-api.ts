@@ -12,7 +12,7 @@ export default {
   exports: { AtpAgent: 'Client', BskyAgent: 'Client' },
   kinds: {
     Client: { instance: 'client', construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
-    client: { deep: true, members: { login: { ...call, effect: 'write' }, post: { ...call, effect: 'write' }, '*': call }, notMembers: ['configureLabelers', 'configureLabelersHeader', 'configureProxyHeader', 'setHeader', 'unsetHeader', 'withProxy', 'clone', 'session', 'did', 'assertDid', 'hasSession', 'serviceUrl', 'pdsUrl', 'dispatchUrl'] },
+    client: { deep: true, members: { login: { ...call, effect: 'write', options: [] }, post: { ...call, effect: 'write', options: [] }, '*': call }, notMembers: ['configureLabelers', 'configureLabelersHeader', 'configureProxyHeader', 'setHeader', 'unsetHeader', 'withProxy', 'clone', 'session', 'did', 'assertDid', 'hasSession', 'serviceUrl', 'pdsUrl', 'dispatchUrl'] },
   },
   store: false,
   baseError: 'unknown',

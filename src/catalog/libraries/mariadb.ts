@@ -5,7 +5,7 @@ const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadlin
 // Only `query` sends the `timeout` of a call. `execute` ignores it, and a bulk `batch` fails with it (lib/cmd of 3.5.5).
 const prepared = { ...query, options: [] } as const;
 const url = { argument: 0, carriesOptions: true } as const;
-const connection = { is: 'client', returns: 'connection', keeps: 'connections', options: [0], deadline: 'query', url } as const;
+const connection = { is: 'client', returns: 'connection', keeps: 'connections', options: [0], deadline: 'query', url, closedPromptlyBy: 'end' } as const;
 const pool = { is: 'client', returns: 'pool', keeps: 'connections', options: [0], deadline: 'query', url } as const;
 const cluster = { is: 'client', returns: 'pool', keeps: 'connections', options: [0] } as const;
 

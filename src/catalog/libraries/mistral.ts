@@ -15,7 +15,7 @@ export default {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: {
       deep: true,
-      members: { complete: withSignal({ ...call, effect: 'read' }), stream: { ...call, effect: 'read', stream: true }, '*': withSignal(call) },
+      members: { complete: withSignal({ ...call, effect: 'read', options: [1] }), stream: { ...call, effect: 'read', stream: true }, '*': withSignal(call) },
     },
   },
   store: false,

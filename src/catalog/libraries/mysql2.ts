@@ -5,7 +5,7 @@ import { withFirstVersion } from '../shared/first-version.ts';
 
 const query = { is: 'remote-call', effect: { sql: 0 }, judged: 'client', deadline: 'query', options: [0] } as const;
 const url = { argument: 0, option: 'uri', carriesOptions: false } as const;
-const connection = { is: 'client', returns: 'connection', keeps: 'connections', options: [0], deadline: 'query', url } as const;
+const connection = { is: 'client', returns: 'connection', keeps: 'connections', options: [0], deadline: 'query', url, closedPromptlyBy: 'end' } as const;
 const pool = { is: 'client', returns: 'pool', keeps: 'connections', options: [0], deadline: 'query', url } as const;
 
 export default {

@@ -10,7 +10,7 @@ export default {
   checked: '6.0.11',
   exports: { '.': 'Mailjet', default: 'Mailjet', Client: 'Mailjet' },
   kinds: {
-    Client: { construct: { is: 'client', returns: 'client', options: 'any', deadline: 'client' } },
+    Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
     client: {
       members: {
         get: { is: 'value', returns: 'request' },
@@ -22,7 +22,7 @@ export default {
     Mailjet: {
       extends: 'Client',
       members: {
-        apiConnect: { is: 'client', returns: 'client', options: 'any', deadline: 'client' },
+        apiConnect: { is: 'client', returns: 'client', options: [2], deadline: 'client' },
         connect: { is: 'client', returns: 'client', options: 'any', deadline: 'client' },
         Client: { kind: 'Client' },
       },

@@ -1,6 +1,6 @@
 import type { LibraryFacts } from '../schema.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any' } as const;
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
 
 export default {
   id: 'plaid',
@@ -11,7 +11,7 @@ export default {
   exports: { PlaidApi: 'Client', Configuration: 'Configuration' },
   kinds: {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
-    client: { members: { '*': call } },
+    client: { members: { getRecipients: { ...call, options: [0] }, '*': call } },
     Configuration: { construct: { is: 'client', returns: 'configuration', options: [0] } },
     configuration: {},
   },

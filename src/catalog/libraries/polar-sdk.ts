@@ -1,7 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 import { signalled, withSignal } from '../shared/speakeasy.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any' } as const;
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
+const withoutRequest = withSignal({ ...call, options: [0] });
 
 export default {
   id: 'polar-sdk',
@@ -13,7 +14,7 @@ export default {
   exports: { Polar: 'Client', '/core#PolarCore': 'Client', '/core.js#PolarCore': 'Client' },
   kinds: {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client' } },
-    client: { deep: true, members: { '*': withSignal(call) } },
+    client: { deep: true, members: { limits: withoutRequest, authorize: withoutRequest, userinfo: withoutRequest, '*': withSignal(call) } },
   },
   store: false,
   baseError: 'unknown',

@@ -1,7 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 import { signalled, withSignal } from '../shared/speakeasy.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: 'any' } as const;
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
+const withoutRequest = withSignal({ ...call, options: [0] });
 
 export default {
   id: 'unkey-api',
@@ -14,7 +15,7 @@ export default {
   exports: { Unkey: 'Client', '/core#UnkeyCore': 'Client', '/core.js#UnkeyCore': 'Client' },
   kinds: {
     Client: { construct: { is: 'client', returns: 'client', options: [0], deadline: 'client', retry: 'client' } },
-    client: { deep: true, members: { '*': withSignal(call) } },
+    client: { deep: true, members: { installApp: withoutRequest, '*': withSignal(call) } },
   },
   store: false,
   baseError: 'unknown',

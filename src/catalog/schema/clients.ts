@@ -150,6 +150,8 @@ export interface ClientOperation extends OperationBase {
   };
   /** The method that opens the connection. Until it is called, every other call fails immediately. */
   readonly openedBy?: string;
+  /** Connecting has a default limit, and this method closes the connection without waiting for a reply. */
+  readonly closedPromptlyBy?: string;
   /**
    * A NestJS module keeps the client. Code gets it only through an export of the package that is not in `setUpWith`, through the
    * `callback` in the module's options, or by a string that contains `token`.

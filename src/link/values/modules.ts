@@ -170,7 +170,15 @@ export function externalMember(program: Program, value: External, name: string):
   const path = [...value.path, name];
   const setting =
     value.package === 'config' ? nodeConfigSetting(program, value.from, path.slice(path[0] === 'default' ? 1 : 0)) : undefined;
-  return libraryExport(program, value, path) ?? setting ?? { ...value, path };
+  return libraryExport(program, value, path) ?? setting ?? generatedPackageExport(program, value, name) ?? { ...value, path };
+}
+
+/** `PrismaClient` of `@prisma/client-archive`: a package that no manifest lists is one that the generator writes into `node_modules`. */
+function generatedPackageExport(program: Program, value: External, name: string): Abstract | undefined {
+  const generator = program.catalog.generatorOf(name);
+  if (generator === undefined || program.catalog.knowsPackage(value.package)) return undefined;
+  const isDeclared = program.binder.packageVersion(value.from, value.alias ?? value.package) !== undefined;
+  return isDeclared ? undefined : fromCatalog(program, { is: 'external', package: generator, path: [], from: value.from }, [name]);
 }
 
 /** The module itself, used as a function or class: `require('axios')(…)`, `new (require('ioredis'))()`. */

@@ -4,7 +4,7 @@ import { allUnits, operationsIn, unitsInScope } from '../../../link/callgraph/in
 import { forwardSlice } from '../../../link/dataflow/index.ts';
 import { CONNECTION_LIFECYCLE_METHOD } from '../../../link/heuristics/index.ts';
 import { isDropped, methodCalls, usesIn, usesOfValue } from '../../../link/ir/index.ts';
-import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Use, Value, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { argument, exportNamed, possibleValuesOf } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, LibraryValue, Program } from '../../../link/values/index.ts';
@@ -18,7 +18,7 @@ export function sendsNoRequests(program: Program, client: Client): boolean {
   return (
     isPlaceholderArgument(program, creation) ||
     mockedClients(program, creation.unit).has(creation.call) ||
-    isOnlyConnectivityCheck(creation) ||
+    isOnlyConnectivityCheck(program, client) ||
     isInUnreadField(program, creation) ||
     (operation.is === 'client' && (isNeverConnected(program, client, operation) || isNeverInjected(program, client, operation)))
   );
@@ -70,18 +70,23 @@ function mockedIn(program: Program, unit: FileUnit, units: readonly FileUnit[]):
   });
 }
 
-/** `client.once('ready', () => client.disconnect())`: a local constant on which only lifecycle methods are called. */
-function isOnlyConnectivityCheck({ unit, call }: CallRef): boolean {
-  const uses = usesOfValue(unit, call.result);
-  const { bindings } = unit.facts;
-  const isConstant = bindings.some(({ kind, writes }) => kind === 'const' && writes.some(({ value }) => value === call.result));
+/** `client.once('ready', () => client.disconnect())`: a local client on which only lifecycle methods are called, with no open wait. */
+function isOnlyConnectivityCheck(program: Program, { creation: { unit, call }, operation }: Client): boolean {
+  const close = operation.is === 'client' ? operation.closedPromptlyBy : undefined;
+  // Awaiting the creation waits for the connection, so that needs a limit of its own.
+  const barrier = (use: Use): boolean => close === undefined && use.as === 'same';
+  const { ids, ends } = forwardSlice(program, unit, call.result, { edges: ['same'], barrier });
+  const uses = ends.filter(({ as }) => as !== 'test');
   return (
-    isConstant &&
-    !isExportedOrStored(unit, call.result) &&
+    unit.facts.bindings.some(
+      ({ kind, captured, writes }) => (kind === 'const' || !captured) && writes.some(({ value }) => ids.has(value)),
+    ) &&
+    ![...ids].some((id) => isExportedOrStored(unit, id)) &&
     uses.length > 0 &&
     uses.every((use) => {
       if (use.as !== 'object' || typeof use.property !== 'string' || !CONNECTION_LIFECYCLE_METHOD.test(use.property)) return false;
-      return usesOfValue(unit, use.by).every((methodUse) => methodUse.as === 'callee' && isDropped(methodUse.call));
+      const isPrompt = use.property === close;
+      return usesOfValue(unit, use.by).every((methodUse) => methodUse.as === 'callee' && (isPrompt || isDropped(methodUse.call)));
     })
   );
 }

@@ -10,6 +10,7 @@ import { isProxiedRequest } from '../clients/proxied-requests.ts';
 import { isRemote } from '../model/callees.ts';
 import { fileSetsTimeoutOption } from '../options/indirect-options.ts';
 import { tallyCallers, type CallerTally } from './caller-tally.ts';
+import { isOnlyImported } from './constructors.ts';
 import { decidingCalls } from './deciding-calls.ts';
 import type { WrappedCall } from './wrapped-calls.ts';
 
@@ -112,13 +113,18 @@ function searchFrom(program: Program, unit: FileUnit, roots: readonly CallEvent[
 }
 
 function causesAmong(program: Program, tallies: readonly CallerTally[]): Causes {
-  const common = tallies.filter(isCommonCause);
+  const common = tallies.filter((tally) => isCommonCause(tally) && !createsUnjudgedClient(program, tally.wrapped));
   return {
     byReportedCall: new Map(common.flatMap((cause) => callsToReport(program, cause).map((call) => [call, cause] as const))),
     roots: rootsOf(common),
     setBySome: rootsOf(tallies.filter(({ setCount }) => setCount > 0)),
     omittedBySome: rootsOf(tallies.filter(({ omitting }) => omitting.length > 0)),
   };
+}
+
+/** `axios.create(options)` in a generated file is reported at each judged call that passes the options. */
+function createsUnjudgedClient(program: Program, { ref, callee }: WrappedCall): boolean {
+  return !isRemote(callee) && isOnlyImported(program, ref.unit);
 }
 
 function rootsOf(tallies: readonly CallerTally[]): ReadonlySet<CallEvent> {

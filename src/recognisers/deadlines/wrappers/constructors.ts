@@ -1,4 +1,5 @@
 /** Treats a constructor as a wrapper if it creates a client from its arguments: `constructor(config) { this.pool = new Pool(config); }`. */
+import { filePosition } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
 import { argumentId, guardsUpTo, sameValue, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
@@ -51,7 +52,14 @@ function instanceAt(program: Program, ref: CallRef): InstanceValue | undefined {
 function isJudgedInside(program: Program, { ref: { unit, call }, callee }: WrappedCall): boolean {
   const client = clientCreatedAt({ unit, call }, callee);
   const outcome = client && clientOutcome(program, client);
-  return outcome?.kind === 'parameter' && outcome.otherwise === 'absent' && !isGuardedByOptions({ unit, call });
+  return (
+    outcome?.kind === 'parameter' && outcome.otherwise === 'absent' && !isGuardedByOptions({ unit, call }) && !isOnlyImported(program, unit)
+  );
+}
+
+/** Whether the file is imported but not judged, as a generated client is. A finding there would never be shown. */
+export function isOnlyImported(program: Program, unit: FileUnit): boolean {
+  return program.files !== undefined && filePosition(program, unit) === undefined;
 }
 
 /** `if (this.options) this.client = new Redis(this.options)`: the client is created only if options were supplied. */

@@ -2,10 +2,17 @@
  * Finds the wrapper calls that decide the timeout of a root, which is a request or a client construction inside a wrapper. The search
  * goes up the call graph from the root, so unrelated files are not analysed.
  */
-import { allUnits, calledOutsideProgram, callersOf, factsOf, filePosition, hasOnlyLocalCallers } from '../../../link/callgraph/index.ts';
+import {
+  calledOutsideProgram,
+  callersOf,
+  factsOf,
+  filePosition,
+  hasOnlyLocalCallers,
+  unitsInScope,
+} from '../../../link/callgraph/index.ts';
 import type { CallEdge, FunctionRef } from '../../../link/callgraph/index.ts';
-import { append, type CallEvent, type FunctionFacts } from '../../../link/ir/index.ts';
-import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
+import { append, type CallEvent, type FileUnit, type FunctionFacts } from '../../../link/ir/index.ts';
+import { defineLocalQuery, defineQuery, programOrFile } from '../../../link/query/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { constructionsIn, constructorAt } from './constructors.ts';
 import { decidingParameter, forwardedCalls, innermostCall, resolveForCaller, type Forwarded } from './forwarding.ts';
@@ -29,39 +36,43 @@ export function decidingCalls(program: Program, root: CallRef): readonly CallRef
         if (outcome?.kind === 'parameter') enqueue(outcome.value);
       }
     }
-    if (!hasOnlyLocalCallers(program, wrapper)) outsideWrappers(program).get(root.call)?.forEach(enqueue);
+    if (!hasOnlyLocalCallers(program, wrapper)) outsideWrappers(program, root.unit).get(root.call)?.forEach(enqueue);
   }
   return found;
 }
 
-function edgesInto(program: Program, fn: FunctionRef): readonly CallEdge[] {
+/** The calls of a function, or the constructions that run a constructor. In an open world, those in the file `seenFrom`. */
+export function edgesInto(program: Program, fn: FunctionRef, seenFrom: FileUnit = fn.unit): readonly CallEdge[] {
   const facts = factsOf(fn);
-  return facts?.kind === 'constructor' ? (constructorEdges(program).get(facts) ?? []) : callersOf(program, fn);
+  return facts?.kind === 'constructor' ? (constructorEdges(program, seenFrom).get(facts) ?? []) : callersOf(program, fn, seenFrom);
 }
 
 /** The `new C()` and `super()` calls of each constructor. The call graph does not hold them. */
-const constructorEdges = defineQuery((program: Program): ReadonlyMap<FunctionFacts | undefined, readonly CallEdge[]> => {
-  const index = new Map<FunctionFacts | undefined, CallEdge[]>();
-  for (const unit of allUnits(program)) {
-    for (const call of constructionsIn(unit)) {
-      const target = constructorAt(program, { unit, call });
-      if (target !== undefined) append(index, factsOf(target), { unit, call, label: 'resolved', target });
+const constructorEdges = defineQuery(
+  (program: Program, from: FileUnit): ReadonlyMap<FunctionFacts | undefined, readonly CallEdge[]> => {
+    const index = new Map<FunctionFacts | undefined, CallEdge[]>();
+    for (const unit of unitsInScope(program, from)) {
+      for (const call of constructionsIn(unit)) {
+        const target = constructorAt(program, { unit, call });
+        if (target !== undefined) append(index, factsOf(target), { unit, call, label: 'resolved', target });
+      }
     }
-  }
-  return index;
-});
+    return index;
+  },
+  { key: programOrFile },
+);
 
 /** The wrappers, by root, in files that are imported but not analysed, such as a generated client. The call graph lacks their calls. */
 const outsideWrappers = defineQuery(
-  (program: Program): ReadonlyMap<CallEvent, readonly FunctionRef[]> => {
-    const constructors = [...constructorEdges(program).values()].flatMap(([edge]) => edge?.target ?? []);
+  (program: Program, from: FileUnit): ReadonlyMap<CallEvent, readonly FunctionRef[]> => {
+    const constructors = [...constructorEdges(program, from).values()].flatMap(([edge]) => edge?.target ?? []);
     const index = new Map<CallEvent, FunctionRef[]>();
     for (const fn of [...calledOutsideProgram(program), ...constructors.filter(({ unit }) => filePosition(program, unit) === undefined)]) {
       for (const root of groupByRoot(forwardedCalls(program, fn.unit, fn.function)).keys()) append(index, root, fn);
     }
     return index;
   },
-  { initial: new Map() },
+  { initial: new Map(), key: programOrFile },
 );
 
 const groupByRoot = defineLocalQuery((calls: readonly Forwarded[]): ReadonlyMap<CallEvent, readonly Forwarded[]> => {

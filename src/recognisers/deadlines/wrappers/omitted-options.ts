@@ -1,17 +1,17 @@
 /** Decides when a timeout that depends on a parameter counts as missing inside the wrapper, because no caller supplies it. */
-import { callersOf } from '../../../link/callgraph/index.ts';
 import type { Related } from '../../../link/program-facts.ts';
 import type { CallRef, ParameterValue, Program } from '../../../link/values/index.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
 import { clientNamesTimeout, hasOwnTransport } from '../clients/per-call-timeouts.ts';
 import type { Client } from '../model/client.ts';
-import { CALLER_DECIDES } from '../model/deadline.ts';
+import { CALLER_DECIDES, toDeadline } from '../model/deadline.ts';
 import { absentOutcome, type Outcome } from '../model/outcome.ts';
 import { relatedCalls } from '../model/site.ts';
 import { hasProjectCallers } from './caller-tally.ts';
 import { commonCauseAt, isOmittedBySomeCaller, type CommonCause } from './common-cause.ts';
 import { absentIfNeverConfigured } from './configuration-setters.ts';
 import { isGuardedByOptions } from './constructors.ts';
+import { edgesInto } from './deciding-calls.ts';
 import { resolveForCaller } from './forwarding.ts';
 
 /** Returns `absent` if the call is the common cause for its callers, which are then listed in `related`. */
@@ -45,13 +45,18 @@ export function absentIfOptionsUnsupplied(program: Program, client: Client, outc
 
 /** Whether some caller's arguments resolve the timeout, or all callers pass an unresolved argument. */
 function callersDecide(program: Program, creation: CallRef, parameter: ParameterValue): boolean {
-  const callers = callersOf(program, { unit: parameter.unit, function: parameter.function }, creation.unit);
-  const results = callers.map((caller) => ({
-    kind: resolveForCaller(program, caller, caller.target, { call: creation.call, unit: creation.unit })?.outcome.kind,
-    passesArgument: caller.call.arguments.length > parameter.index,
-  }));
-  const someResolve = results.some(({ kind }) => kind !== undefined && kind !== 'parameter' && kind !== 'unknown');
-  return someResolve || (results.length > 0 && results.every(({ kind, passesArgument }) => passesArgument && kind === 'unknown'));
+  const results = edgesInto(program, { unit: parameter.unit, function: parameter.function }, creation.unit).map((caller) => {
+    const outcome = resolveForCaller(program, caller, caller.target, { call: creation.call, unit: creation.unit })?.outcome;
+    return {
+      isResolved: outcome !== undefined && outcome.kind !== 'parameter' && outcome.kind !== 'unknown',
+      isSet: outcome !== undefined && toDeadline(outcome, undefined).kind === 'set',
+      isHidden: outcome?.kind === 'unknown' && caller.call.arguments.length > parameter.index,
+    };
+  });
+  // A `new C()` that omits optional options is no site, so the constructor keeps the finding.
+  const isConstructor = parameter.unit.function(parameter.function)?.kind === 'constructor';
+  const isLeftToCallers = !isConstructor && results.some(({ isResolved }) => isResolved);
+  return isLeftToCallers || (results.length > 0 && results.every(({ isSet, isHidden }) => isSet || isHidden));
 }
 
 /** The callers' arguments are unresolved, but the repository never mentions the timeout option, so they cannot contain it. */
