@@ -1,5 +1,5 @@
 /** Whether a time is used to request only newer items: in a query, in the parameters of an API call, or in a filter over a list. */
-import { sourcesOf } from '../../../link/dataflow/index.ts';
+import { search, sourcesOf } from '../../../link/dataflow/index.ts';
 import {
   INCREMENTAL_READER,
   isChangeTime,
@@ -23,7 +23,7 @@ import {
 } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Use, ValueId } from '../../../link/ir/index.ts';
 import { LOWER_BOUND_AT_END, SCHEDULED_STATE, subtractsMargin } from '../../../link/sql/index.ts';
-import { namesInChain, type Program } from '../../../link/values/index.ts';
+import { callees, namesInChain, type Program } from '../../../link/values/index.ts';
 import { fieldReadAt, type FieldRead, isFromClock } from '../../../models/clock/index.ts';
 import { hasNoProjectCallee } from '../code/calls.ts';
 import { assignedFieldsIn } from '../code/fields.ts';
@@ -35,6 +35,9 @@ import { isListElement } from '../storage/record-sources.ts';
 
 /** How many characters before an interpolation are searched for a parameter or column name. */
 const PREFIX_LENGTH = 120;
+
+/** The globals that turn options into the query or body of a request. */
+const ENCODERS = new Set(['URLSearchParams', 'JSON.stringify']);
 
 /** Matches `{ updatedAt: { gt: time } }`, `api.list({ since: time })` and the other forms below. */
 export function isLowerBoundOfRequest(program: Program, unit: FileUnit, time: ValueId): boolean {
@@ -68,11 +71,21 @@ function isSentAsSince(program: Program, unit: FileUnit, time: ValueId, use: Use
 /** Matches `await api.search({ since: time })` and `new URLSearchParams({ since: time })`, but not a call that stores or logs it. */
 function isSinceOption(program: Program, unit: FileUnit, key: string, options: ValueId): boolean {
   if (key !== 'from' && !hasWords(LOWER_BOUND, key)) return false;
-  const call = receivingCall(program, unit, options, { throughReturns: true });
+  const call = requestTaking(program, unit, options);
   const name = unit.callName(call);
   // Reports and emails have a `from` too, so that key needs a call that is named like a read.
   if (call === undefined || (key === 'from' && !READER.test(name))) return false;
   return name === 'URLSearchParams' || (!isDropped(call) && !WRITER_OR_REPORTER.test(name));
+}
+
+/** The call that receives the options. A global such as `Promise.all` or `Object.assign` sends nothing, so its result is followed. */
+function requestTaking(program: Program, unit: FileUnit, options: ValueId): CallEvent | undefined {
+  const receiverOf = (id: ValueId): readonly CallEvent[] => [receivingCall(program, unit, id, { throughReturns: true }) ?? []].flat();
+  const sendsNothing = (call: CallEvent): boolean =>
+    callees(program, { unit, call }).some(
+      (callee) => callee.is === 'builtin' && !callee.name.startsWith('.') && !ENCODERS.has(callee.name),
+    );
+  return search(receiverOf(options), { matches: (call) => !sendsNothing(call), next: ({ result }) => receiverOf(result) }).match;
 }
 
 /** Matches `url.searchParams.set('since', time)`. */
