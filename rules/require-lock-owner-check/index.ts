@@ -13,6 +13,9 @@ const MESSAGES: Readonly<Record<Why, MessageId>> = {
   'read-then-delete': 'readThenDelete',
 };
 
+const WITH_EXPIRY = { harm: "Once the lock has expired, this can release the next holder's lock.", expire: 'expire and ' };
+const WITHOUT_EXPIRY = { harm: "If a caller that does not hold the lock gets here, this releases the holder's lock.", expire: '' };
+
 export default defineRule<object, MessageId>({
   id: 'require-lock-owner-check',
   description: 'Require that a lock is released only by its holder.',
@@ -24,7 +27,7 @@ export default defineRule<object, MessageId>({
   messages: {
     plainDelete: {
       what: '`{what}` releases the lock without checking who holds it.',
-      why: "Once the lock has expired, this can release the next holder's lock.",
+      why: '{harm}',
       fix: cures.ownerCheckedRelease.variants.storeToken,
     },
     constantOwner: {
@@ -34,12 +37,12 @@ export default defineRule<object, MessageId>({
     },
     readThenDelete: {
       what: '`{what}` releases the lock in a separate step from the owner check.',
-      why: 'The lock can expire and pass to another holder in between.',
+      why: 'The lock can {expire}pass to another holder in between.',
       fix: cures.ownerCheckedRelease.variants.oneStep,
     },
     kv: {
       what: '`{what}` releases the lock, whoever holds it.',
-      why: "Once the lock has expired, this can release the next holder's lock.",
+      why: '{harm}',
       fix: cures.durableObjectLock.fix,
     },
   },
@@ -59,7 +62,7 @@ function atomicStepOf({ id, module, version }: LibraryRef): string {
   return /redis|valkey/.test(id) && (module ?? version) !== undefined ? 'Lua script' : 'atomic step';
 }
 
-function judgeRelease({ location, owner, what, library, related, elects }: LockRelease): SiteVerdict<MessageId> {
+function judgeRelease({ location, owner, what, library, related, elects, neverExpires }: LockRelease): SiteVerdict<MessageId> {
   switch (owner.kind) {
     case 'checked':
       return holds(location, 'the owner is checked atomically');
@@ -69,7 +72,7 @@ function judgeRelease({ location, owner, what, library, related, elects }: LockR
       return breaks(
         location,
         isKv(library) ? 'kv' : MESSAGES[owner.why],
-        { what, library: library.title, step: atomicStepOf(library) },
+        { what, library: library.title, step: atomicStepOf(library), ...(neverExpires === true ? WITHOUT_EXPIRY : WITH_EXPIRY) },
         {
           related,
           // If the lock implements a leader election, the finding about the election covers it.
@@ -96,7 +99,7 @@ function judgeTwoSteps({ freed, library, location }: TwoStepLock): readonly Site
     breaks(
       freed.location,
       isKv(library) ? 'kv' : 'plainDelete',
-      { what: freed.what, library: library.title, step: atomicStepOf(library) },
+      { what: freed.what, library: library.title, step: atomicStepOf(library), ...WITH_EXPIRY },
       { related: [{ location, message: 'the lock is taken here' }] },
     ),
   ];

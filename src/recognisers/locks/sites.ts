@@ -42,11 +42,12 @@ function findLocks(program: Program, unit: FileUnit): Locks {
     if (lock !== undefined && !locks.has(candidate.reportedAt)) locks.set(candidate.reportedAt, lock);
     if (!needsOwnerCheck(program, acquisition, lock)) continue;
     const found = releasesInFile(program, ref, acquisition);
-    const neverExpires = lock?.ttl.kind === 'none' && lock.ttl.later !== true;
+    const ttl = lock?.ttl ?? ttlOf(program, acquisition);
+    const neverExpires = ttl.kind === 'none' && ttl.later !== true;
     const isRow = acquisition.primitive.row !== undefined;
     if (neverExpires && found.every(({ call }) => (isRow ? !isReachedByLoser(program, ref, call) : isCleanUpByWinner(ref, call)))) continue;
     for (const release of found) {
-      const site = releaseSite(program, unit, release, acquisition.primitive);
+      const site = { ...releaseSite(program, unit, release, acquisition.primitive), neverExpires };
       releases.set(release.call, lock?.purpose === 'leadership' ? { ...site, elects: lock.location } : site);
     }
   }

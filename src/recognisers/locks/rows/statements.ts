@@ -3,6 +3,7 @@ import {
   isAcquireName,
   isLockTable,
   LOCK_BOOKKEEPING_COLUMN,
+  LOCK_HELPER,
   mentionsLock,
   MODEL_SUFFIX,
   RELEASE_WORD,
@@ -32,6 +33,8 @@ export interface RowStatement extends Statement {
   readonly table: string | undefined;
   /** The name of the table, if its rows are locks: `job_locks`. */
   readonly lockTable: string | undefined;
+  /** It is in a function such as `acquireSyncLock` or `releaseSyncLock`, so its row may be a lock in any table. */
+  readonly isInLockHelper: boolean;
   /** The columns that get a value. */
   readonly set: readonly string[];
   /** The columns that become null or false. */
@@ -78,6 +81,7 @@ function readStatement(program: Program, ref: CallRef, callee: OperationCallee):
     callee,
     table,
     lockTable: table !== undefined && isLockTable(table) ? table : lockTableByUse(program, ref, callee, statement),
+    isInLockHelper: LOCK_HELPER.test(enclosingFunctionName(ref)),
     set: columnNames(written.filter((column) => !cleared.includes(column))),
     cleared: columnNames(cleared),
     tested: columnNames(statement.condition),

@@ -1,11 +1,12 @@
 /** Which statements, in any file, release a row lock or take it over when it is old? */
 import { allUnits } from '../../../link/callgraph/index.ts';
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { hasLockWord, MODEL_SUFFIX } from '../../../link/heuristics/index.ts';
+import { hasLockWord, MODEL_SUFFIX, RELEASE_WORD } from '../../../link/heuristics/index.ts';
 import { ALIAS, dominates, type FileUnit } from '../../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery } from '../../../link/query/index.ts';
 import { textOf, type Program } from '../../../link/values/index.ts';
 import { normaliseColumnName, sideEffectOf, tableKey } from '../../../models/side-effects/index.ts';
+import { enclosingFunctionName } from '../model/syntax.ts';
 import { ageTestsBefore, selectsOldRows } from './age-conditions.ts';
 import { endsLease } from './ended-leases.ts';
 import { lockTableInReceiver, rowStatementsIn, type RowStatement } from './statements.ts';
@@ -16,6 +17,8 @@ export interface LockStorage {
   readonly statement: RowStatement;
   /** Undefined if the existence of the row is the lock. */
   readonly column: string | undefined;
+  /** The table also holds other rows, so only a release helper is known to delete the lock. */
+  readonly isInGeneralTable?: true;
 }
 
 export function rowReleasesOf(program: Program, storage: LockStorage): readonly RowStatement[] {
@@ -60,6 +63,8 @@ function requiresFreeLock(program: Program, { ref, callee }: RowStatement, stora
 
 /** Whether the statement deletes the lock row, clears the lock column or ends the lease, whatever its age. */
 export function isRowRelease(program: Program, statement: RowStatement, storage: LockStorage): boolean {
+  const isInReleaseHelper = statement.isInLockHelper && RELEASE_WORD.test(enclosingFunctionName(statement.ref));
+  if (storage.isInGeneralTable === true && !isInReleaseHelper) return false;
   const frees = removesLock(statement, storage) || endsLease(program, statement, storage.statement, storage.column);
   return frees && isOnTable(statement, storage) && !selectsOldRows(program, statement);
 }
