@@ -9,7 +9,7 @@ export default defineRule<object, MessageId>({
   description: 'Disallow a retry inside a retry: their attempts multiply.',
   question: 'Is each remote call retried at one layer only?',
   fallacy: 'the network is reliable',
-  severity: 'high',
+  severity: 'low',
   preset: 'recommended',
   items: ['3.6'],
   messages: {

@@ -10,9 +10,9 @@ describe('the retries of a library inside a retry', () => {
   it.each([
     ['@notionhq/client', '2.3.0', 'holds', notion],
     ['@notionhq/client', '5.9.0', 'holds', notion],
-    ['@notionhq/client', '5.10.0', 'high', notion],
+    ['@notionhq/client', '5.10.0', 'low', notion],
     ['got', '^8.0.0', 'unknown', got],
-    ['got', '^11.0.0', 'high', got],
+    ['got', '^11.0.0', 'low', got],
   ])('%s %s: %s', async (name, version, expected, text) => {
     expect(await outcomes('no-nested-retry', text, dependsOn(name, version))).toEqual([expected]);
   });
@@ -39,6 +39,6 @@ describe('an inner retry that marks its error', () => {
   ])('%s, tested by %s', async (giveUp, test, reported) => {
     const text = `import axios from 'axios'; class GaveUp extends Error { final = true; }
       ${loop('axios.get(url)', `if (attempt === 3) { ${giveUp}; }`, 'inner()')} ${loop('inner()', `if (${test}) throw error`)}`;
-    expect((await outcomes('no-nested-retry', text)).includes('high')).toBe(reported);
+    expect((await outcomes('no-nested-retry', text)).includes('low')).toBe(reported);
   });
 });

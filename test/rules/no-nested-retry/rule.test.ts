@@ -22,29 +22,29 @@ const sdk = layer(9, {
 describe('no-nested-retry', () => {
   it('reports three nested retries with the product of their attempts', () => {
     const judgement = judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), layer(5, { attempts: 4 }), sdk])] });
-    expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'product', severity: 'high' });
+    expect(judgement).toMatchObject({ verdict: 'breaks', messageId: 'product', severity: 'low' });
     expect(judgement.message).toContain(
       'Nested retries can turn one `s3.send` call into 36 requests. Their attempts multiply, 3 × 4 × 3 (AWS SDK default) = 36,',
     );
     expect(judgement.message).toContain('Keep one retry for each kind of error');
   });
 
-  it('is high whatever the number of requests', () => {
-    expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), sdk])] }).severity).toBe('high');
-    expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 5 }), layer(2, { attempts: 2 })])] }).severity).toBe('high');
+  it('is low whatever the number of requests', () => {
+    expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), sdk])] }).severity).toBe('low');
+    expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 5 }), layer(2, { attempts: 2 })])] }).severity).toBe('low');
   });
 
   it('names the status codes to which an inner retry is limited', () => {
     const judgement = judgeOne(rule, {
       nests: [nest([layer(1, { attempts: 6 }), layer(9, { by: 'default', attempts: 12, library: 'ethers', answers: [429] })])],
     });
-    expect(judgement).toMatchObject({ messageId: 'product', severity: 'high' });
+    expect(judgement).toMatchObject({ messageId: 'product', severity: 'low' });
     expect(judgement.message).toContain('6 × 12 (ethers default, only on 429) = 72');
   });
 
   it('gives no product when an attempt count is unresolved', () => {
     const judgement = judgeOne(rule, { nests: [nest([layer(1, {}), sdk])] });
-    expect(judgement).toMatchObject({ messageId: 'unknown', severity: 'high' });
+    expect(judgement).toMatchObject({ messageId: 'unknown', severity: 'low' });
     expect(judgement.message).toContain('3 (AWS SDK default) requests, times an attempt count that could not be resolved.');
   });
 

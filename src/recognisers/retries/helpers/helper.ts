@@ -3,8 +3,9 @@
  * A helper has a loop or recursion of its own, or passes the callback to a retry library or to another helper.
  */
 import { callsTo, factsOf } from '../../../link/callgraph/index.ts';
-import { callsWithin, functionAndParents, PRIMITIVE_KINDS } from '../../../link/ir/index.ts';
+import { callsWithin, functionAndParents, locate, PRIMITIVE_KINDS } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import type { Location } from '../../../link/program-facts.ts';
 import { defineQuery, getOrCreate } from '../../../link/query/index.ts';
 import { argument, possibleValuesOf, projectCallees } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, Frame, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
@@ -12,6 +13,7 @@ import { parametersRunAt } from '../../../models/calls/index.ts';
 import { operationsOf } from '../loops/call-facts.ts';
 import { isContentionPath } from '../loops/path-predicates.ts';
 import { retryLoopsIn } from '../loops/recognise-loop.ts';
+import { closingCallSpan } from '../recursion/cycles.ts';
 import { recursiveRetries } from '../recursion/recognise.ts';
 import { delegatedPolicy, libraryPolicy, loopPolicy, recursionPolicy, UNRESOLVED_POLICY } from './helper-policy.ts';
 import type { HelperPolicy, PolicyFacts } from './helper-policy.ts';
@@ -23,6 +25,8 @@ export interface Helper extends HelperPolicy {
   readonly path: readonly string[];
   /** Its place among the retries of one function. */
   readonly position: number;
+  /** The loop, recursive call or library call that repeats the callback. */
+  readonly repeatsAt: Location;
 }
 
 type ValueKinds = ReadonlySet<Value['kind'] | undefined>;
@@ -83,17 +87,22 @@ type HelperIndex = ReadonlyMap<FunctionId, readonly Helper[]>;
 const helpersIn = defineQuery(
   (program: Program, unit: FileUnit): HelperIndex => {
     const helpers = new Map<FunctionId, Helper[]>();
-    const add = (parameters: readonly ParameterValue[], policy: HelperPolicy): void => {
+    const add = (parameters: readonly ParameterValue[], policy: HelperPolicy, repeatsAt: Location): void => {
       for (const { function: id, index, path } of parameters) {
         const known = getOrCreate(helpers, id, () => []);
-        known.push({ index, path, position: known.length, ...policy });
+        known.push({ index, path, position: known.length, repeatsAt, ...policy });
       }
     };
-    for (const retry of retryLoopsIn(program, unit)) add(calledParameters(program, unit, retry.retriedCalls), loopPolicy(program, retry));
+    for (const retry of retryLoopsIn(program, unit))
+      add(calledParameters(program, unit, retry.retriedCalls), loopPolicy(program, retry), locate(unit, retry.loop.region.headSpan));
     for (const retry of recursiveRetries(program, unit))
-      add(calledParameters(program, unit, retry.retriedCalls), recursionPolicy(program, retry));
+      add(
+        calledParameters(program, unit, retry.retriedCalls),
+        recursionPolicy(program, retry),
+        locate(unit, closingCallSpan(retry.cycle.closing)),
+      );
     for (const call of callsTo(program, unit, 'operation')) {
-      add(parametersPassedToLibrary(program, { unit, call }), libraryPolicy(program, { unit, call }));
+      add(parametersPassedToLibrary(program, { unit, call }), libraryPolicy(program, { unit, call }), locate(unit, call.span));
     }
 
     // A function may delegate to a helper that is declared after it, so this repeats until no new helper appears.
@@ -103,8 +112,8 @@ const helpersIn = defineQuery(
     do {
       previousSize = helpers.size;
       for (const call of callsTo(program, unit, 'function')) {
-        for (const { parameter, policy } of delegationsAt(program, { unit, call }, knownHelpers)) {
-          if (!helpers.has(parameter.function)) add([parameter], policy);
+        for (const { parameter, policy, repeatsAt } of delegationsAt(program, { unit, call }, knownHelpers)) {
+          if (!helpers.has(parameter.function)) add([parameter], policy, repeatsAt);
         }
       }
     } while (helpers.size > previousSize);
@@ -133,6 +142,7 @@ function parametersPassedToLibrary(program: Program, ref: CallRef): readonly Par
 interface Delegation {
   readonly parameter: ParameterValue;
   readonly policy: HelperPolicy;
+  readonly repeatsAt: Location;
 }
 
 /** Finds the parameter `task` in `withRetry(task, 3)`, together with the policy that the call gives it. */
@@ -144,6 +154,7 @@ function delegationsAt(program: Program, ref: CallRef, knownHelpers: (fn: Functi
       return forwardedParameters(program, ref, callbacksPassedToHelper(program, ref, helper)).map((parameter) => ({
         parameter,
         policy,
+        repeatsAt: helper.repeatsAt,
       }));
     }),
   );

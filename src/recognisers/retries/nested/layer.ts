@@ -1,6 +1,6 @@
 /** Defines a layer: one of the retries around a remote call. The attempts of nested layers multiply. */
 import type { CallEvent, FileUnit, LoopRegion } from '../../../link/ir/index.ts';
-import type { RetryConstruct, RetryLayer } from '../../../link/program-facts.ts';
+import type { Location, RetryConstruct, RetryLayer } from '../../../link/program-facts.ts';
 import type { Frame, FunctionValue, Ref } from '../../../link/values/index.ts';
 import type { Outgoing } from '../../../models/summaries/index.ts';
 import type { Path } from '../conditions/path.ts';
@@ -15,6 +15,8 @@ export interface CodeLayer {
   readonly functions: readonly FunctionValue[];
   /** The call that receives those callbacks: `withRetry(…)`. */
   readonly call?: CallEvent | undefined;
+  /** Where a project's helper repeats those callbacks. */
+  readonly repeatsAt?: Location;
   /** The loop, if the layer is one. */
   readonly region?: LoopRegion;
   /** The paths from a failure to the next attempt, if the retry is hand-written. */

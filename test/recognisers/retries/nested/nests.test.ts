@@ -64,10 +64,23 @@ describe('a retry inside a retry', () => {
       `const a = (id: string) => withRetry(() => read(id), 2); const b = (id: string) => withRetry(() => a(id), 3); export const c = (id: string) => withRetry(() => b(id), 4);`,
     );
     expect(factors(nests)).toEqual([[4, 3, 2]]);
-    expect(nests[0]?.related.map(({ message }) => message).slice(0, 2)).toEqual([
+    expect(nests[0]?.related.map(({ message }) => message).slice(0, 3)).toEqual([
+      'withRetry retries: 4 attempts',
       'withRetry retries: 3 attempts',
       'withRetry retries: 2 attempts',
     ]);
+  });
+
+  it("cites the loop in the outer layer's helper", () => {
+    const text = `async function again(task) {
+      for (let n = 1; ; n++) { try { return await task(); } catch (error) { if (n === 4) throw error; } } }
+      const inner = (id: string) => withRetry(() => read(id), 2);
+      export const f = (id: string) => again(() => inner(id));`;
+    const [nest] = nestsIn(text);
+    expect(nest?.related[0]).toMatchObject({
+      message: 'again retries: 4 attempts',
+      location: { start: { line: (nest?.location.start.line ?? 0) - 2 } },
+    });
   });
 
   it('leaves an unknown attempt count undefined', () => {
