@@ -8,6 +8,11 @@ const memoisers: ReadonlyMap<string, readonly string[]> = new Map([
   ),
 ]);
 
+/** `ensureAsync(task)` and `asyncify(task)` give a function that runs the task, and changes only how its end is signalled. */
+export function isTaskAdapter(specifier: string, name: string): boolean {
+  return specifier === 'async' && ['ensureAsync', 'asyncify', 'wrapSync'].includes(name);
+}
+
 /** `name` is 'default' for the module itself. */
 export function isMemoiser(specifier: string, name: string): boolean {
   return memoisers.get(specifier)?.includes(name) === true;

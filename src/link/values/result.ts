@@ -1,5 +1,5 @@
 /** Evaluates the result of a call. */
-import { isDurationParser, isMemoiser, tracingWrappers } from '../../catalog/index.ts';
+import { isDurationParser, isMemoiser, isTaskAdapter, tracingWrappers } from '../../catalog/index.ts';
 import type { KindName } from '../../catalog/schema.ts';
 import type { FunctionFacts, ReturnEvent, ValueId } from '../../extract/file-facts.ts';
 import { exitsOf } from '../ir/exits.ts';
@@ -79,9 +79,9 @@ function memoisedFunction(program: Program, ref: CallRef): Abstract | undefined 
   const callee = values[ref.call.callee];
   const from = callee?.kind === 'member' ? values[callee.object] : callee;
   if (from?.kind !== 'import' && from?.kind !== 'module') return undefined;
-  const given = isMemoiser(from.specifier, exportedWordIn(ref.unit.facts, ref.call.callee) ?? 'default')
-    ? argument(program, ref, 0)
-    : undefined;
+  const name = exportedWordIn(ref.unit.facts, ref.call.callee) ?? 'default';
+  if (isTaskAdapter(from.specifier, name)) return argument(program, ref, 0);
+  const given = isMemoiser(from.specifier, name) ? argument(program, ref, 0) : undefined;
   return given?.is === 'function' && given.unit.function(given.function)?.parameters.length !== 0 ? given : undefined;
 }
 

@@ -3,6 +3,7 @@ export { arrayCallbackOf } from './array-callbacks.ts';
 export { helperCallsIn, type HelperCall } from './helper-calls.ts';
 export { calleesOfCallOrApply, isInstrumentationCall, isNamedAsWrapper } from './indirect.ts';
 export { connectsOnlyToLoopback } from './local-socket.ts';
+export { isFromLocalPackage } from './locality.ts';
 export {
   argumentsRun,
   functionsRunBy,

@@ -1,15 +1,71 @@
 /** Recognises repeated operations that put no load on a remote service: file access, child processes and interactive prompts. */
 import { fileSystemModules, processPackages, promptPackages, readlineModules } from '../../../catalog/index.ts';
-import { someCall } from '../../../link/callgraph/index.ts';
-import { callsInBlock, functionBody, type CallEvent, type FileUnit, type FunctionId } from '../../../link/ir/index.ts';
+import { callersOf, isFileLocal, someCall } from '../../../link/callgraph/index.ts';
+import { search } from '../../../link/dataflow/index.ts';
+import { CALLBACK_PARAMETER } from '../../../link/heuristics/index.ts';
+import {
+  callsInBlock,
+  callsWithin,
+  functionBody,
+  usesOfValue,
+  type CallEvent,
+  type FileUnit,
+  type FunctionId,
+} from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
-import { callees, previousCallInChain, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
-import { connectsOnlyToLoopback, reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
+import { absent, argument, callees, possibleValuesOf, previousCallInChain, unknown } from '../../../link/values/index.ts';
+import type { Abstract, CallRef, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
+import { connectsOnlyToLoopback, isFromLocalPackage, parametersRunAt, reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
+
+/** Whether each task is local. A parameter stands for what its callers pass: `task` in `withRetry(task)`. */
+export function areLocalTasks(program: Program, tasks: readonly Abstract[]): boolean {
+  const { visited } = search(tasks, {
+    key: (task) => (task.is === 'parameter' ? `${task.unit.path}#${task.function}.${task.index}.${task.path.join('.')}` : task),
+    next: (task) => (task.is === 'parameter' ? passedByCallers(program, task) : []),
+  });
+  const passed = visited.filter(({ is }) => is !== 'parameter' && is !== 'undefined');
+  return passed.length > 0 && passed.every((task) => task.is === 'function' && isLocalOperation(program, task));
+}
+
+/** Whether a helper's loop or recursion repeats only local tasks of its callers: `withRetry(() => rename(from, to))`. */
+export function repeatsLocalTasks(program: Program, unit: FileUnit, retried: readonly CallEvent[]): boolean {
+  const tasksAt = (call: CallEvent): readonly ParameterValue[] => parametersRunAt(program, { unit, call });
+  const isOwnRemoteWork = (call: CallEvent): boolean =>
+    tasksAt(call).length === 0 && reachOfCall(program, { unit, call }).locality !== 'local';
+  return !retried.some(isOwnRemoteWork) && areLocalTasks(program, retried.flatMap(tasksAt));
+}
+
+function passedByCallers(program: Program, { unit, function: id, index, path }: ParameterValue): readonly Abstract[] {
+  const callers = callersOf(program, { unit, function: id });
+  const isPassedOn = usesOfValue(unit, unit.function(id)?.value).some(({ as }) => as === 'argument');
+  const areAllKnown = callers.length > 0 && !isPassedOn && (program.files !== undefined || isFileLocal(unit, id));
+  if (!areAllKnown || path.length > limits.summaries.callbackMembers) return [unknown('a task of an unknown caller')];
+  return callers.flatMap((caller) =>
+    possibleValuesOf(path.reduce((value, name) => program.property(value, name), argument(program, caller, index) ?? absent)),
+  );
+}
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
-export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
+function isLocalOperation(program: Program, fn: FunctionValue): boolean {
   const reach = reachOfFunction(program, fn).locality;
-  return reach === 'local' || (reach === 'unknown' && bodyCalls(fn).some((ref) => startsProcess(program, ref)));
+  if (reach === 'remote') return false;
+  return bodyCalls(fn).some((ref) => startsProcess(program, ref)) || (completesLocally(program, fn) ?? reach === 'local');
+}
+
+/** `(done) => done(null, cache.get(id))` is local, and `(done) => { client.get(id, done); }` is not. Undefined without such a callback. */
+function completesLocally(program: Program, { unit, function: id }: FunctionValue): boolean | undefined {
+  const done = unit.function(id)?.parameters[0];
+  const uses = usesOfValue(unit, done?.value);
+  const isCallback = uses.some(({ as }) => as === 'callee') || CALLBACK_PARAMETER.test(done?.name ?? '');
+  if (!isCallback) return undefined;
+  const isLocalCall = (call: CallEvent | undefined): boolean =>
+    call !== undefined &&
+    callees(program, { unit, call }).every((callee) => isFromLocalPackage(callee) || unit.callName(call) === 'setTimeout');
+  return callsWithin(unit, id).every((call) => {
+    if (call.callee === done?.value) return call.function === id || isLocalCall(unit.passedTo(call.function)?.call);
+    const passesCallback = call.arguments.some(({ value }) => value === done?.value);
+    return passesCallback ? isLocalCall(call) : reachOfCall(program, { unit, call }).locality === 'local';
+  });
 }
 
 /** Whether the function listens to a child process, a file or a local port: `spawn(command).on('close', run)` is not a reconnect. */

@@ -1,10 +1,12 @@
 /** Decides whether a condition bounds a retry: every further attempt must pass it, and it cannot hold forever. */
 import { sourcesOf } from '../../../link/dataflow/index.ts';
-import { atomsOf, isNegation, type BindingId, type Value, type ValueId } from '../../../link/ir/index.ts';
+import { atomsOf, isInCatch, isNegation, type BindingId, type Value, type ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import { callees, type Program, type Ref } from '../../../link/values/index.ts';
+import { reachOfCall } from '../../../models/calls/index.ts';
 import { readsClock } from '../../../models/clock/index.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
+import { dependsOnError } from '../conditions/error-dependence.ts';
 import { asPropertyRead, calleeReturnValues, impliesEqual, isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import type { Expression } from '../conditions/expressions.ts';
 import { nextCallFlipsComparison, nextCallFlipsFlag } from './argument-bounds.ts';
@@ -59,6 +61,8 @@ export function boundOf(program: Program, ref: Ref, truth: boolean, iteration: I
       return isNegation(value) ? boundOf(program, { ...ref, id: value.operand }, !truth, iteration, depth) : undefined;
     case 'result':
       return predicateBound(condition);
+    case 'awaited':
+      return awaitedPredicateBound({ ...condition, ref: { ...ref, id: value.value } });
     case 'choice':
       if (depth > limits.retryPaths.counterDepth) return TOO_DEEP;
       return (
@@ -225,6 +229,16 @@ function predicateBound(condition: RetryCondition): Bound | undefined {
       return atoms.flatMap((atom) => boundOf(program, { unit: fn.unit, id: atom.value, frame }, atom.truth, iteration, depth + 1) ?? []);
     });
   return returnedBound ?? delegatedBound(condition, ref.id) ?? boundFromName(ref, ref.unit.callName(call), truth);
+}
+
+/** Matches `await this.shouldRetry(attempt)`. `await send(attempt)` is the attempt itself, so its argument and name show no limit. */
+function awaitedPredicateBound(condition: RetryCondition): Bound | undefined {
+  const { program, ref } = condition;
+  const call = ref.unit.callOf(ref.id);
+  const bound = predicateBound(condition);
+  if (call === undefined || bound === undefined || bound.by === 'count') return bound;
+  const followsFailure = isInCatch(ref.unit, call) || dependsOnError(ref.unit, ref.id);
+  return followsFailure || reachOfCall(program, { unit: ref.unit, call }).locality === 'local' ? bound : undefined;
 }
 
 /** Matches the result of `decide(error, attempt)` or `decide({ attempt })`. A callee that receives the counter may enforce a limit. */

@@ -3,7 +3,7 @@
  * It finds the values that are assigned or passed to it, and `updates.ts` compares each with the previous value.
  */
 import { passedArgument } from '../../../link/dataflow/index.ts';
-import { contains, rootOf, sameValue, variableReadBy } from '../../../link/ir/index.ts';
+import { contains, isLiteral, rootOf, sameValue, variableReadBy } from '../../../link/ir/index.ts';
 import type { BindingId, CallId, FileUnit, ObjectMember, Value, ValueId } from '../../../link/ir/index.ts';
 import type { Program, Ref } from '../../../link/values/index.ts';
 import { asPropertyRead, type Expression } from '../conditions/expressions.ts';
@@ -55,8 +55,18 @@ function variableChange(program: Program, ref: Ref, binding: BindingId, iteratio
   if (declaration === undefined || assignments.length === 0) return undefined;
   if (iteration.unit === ref.unit && iteration.body !== undefined && contains(iteration.body, declaration.span)) return undefined;
   if (iteration.unit === ref.unit && assignments.some((write) => resetsBeforeAttempt(iteration, write))) return undefined;
+  if (isResetParameter(ref.unit, binding)) return changeOf(program, { ...ref, id: declaration.value }, iteration);
   const isPrevious = (id: ValueId): boolean => variableReadBy(ref.unit, id) === binding;
   return fastestChange(repeatedAssignments(ref.unit, binding, iteration).map((id) => classifyUpdate(program, { ...ref, id }, isPrevious)));
+}
+
+/** `attempt` in `follow(attempt) { socket.onopen = () => { attempt = 0; }; … }`: between successes it is what the caller passed. */
+function isResetParameter(unit: FileUnit, binding: BindingId): boolean {
+  const { kind, function: owner, writes = [] } = unit.binding(binding) ?? {};
+  // In the function itself, any other constant may be a default: `if (!left) left = 3`.
+  const isReset = ({ value, function: id }: (typeof writes)[number]): boolean =>
+    id === owner ? isLiteral(unit, value, 0) : unit.value(value)?.kind === 'constant';
+  return kind === 'parameter' && writes.slice(1).every(isReset);
 }
 
 function repeatedAssignments(unit: FileUnit, binding: BindingId, iteration: Iteration): readonly ValueId[] {
@@ -134,9 +144,10 @@ function skipForwarding(argument: Ref, iteration: Iteration, seen = new Set<Ref>
 }
 
 function readsParameter(unit: FileUnit, id: ValueId, parameter: Parameter): boolean {
-  const inner = withoutFallback(unit, id);
-  if (inner !== undefined) return readsParameter(unit, inner, parameter);
   const value = unit.value(id);
+  const isReset = (value?.kind === 'variable' || value?.kind === 'merge') && isResetParameter(unit, value.binding);
+  const inner = isReset ? unit.binding(value.binding)?.writes[0]?.value : withoutFallback(unit, id);
+  if (inner !== undefined) return readsParameter(unit, inner, parameter);
   return value?.kind === 'parameter' && value.function === parameter.function && value.index === parameter.index;
 }
 

@@ -1,6 +1,6 @@
 /** Which requests does the retry option of `ky.create`, `got.extend` or `ofetch.create` repeat? Nearer options may override it. */
 import { operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
-import { append, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
+import { append, literalProperty, type CallEvent, type FileUnit } from '../../../link/ir/index.ts';
 import type { RepeatedEffect, Unknown } from '../../../link/program-facts.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { argument, effectOf, libraryCalleeOf, possibleValuesOf } from '../../../link/values/index.ts';
@@ -11,6 +11,7 @@ import { effectsOfRequests, requestsInCallees } from '../effects/client-uses.ts'
 import { mergeEffects, NO_EFFECTS, UNKNOWN_EFFECTS, type Effects } from '../effects/effects.ts';
 import { hooksMayProtectWrite } from './client-hooks.ts';
 import { unsplitOptionValues, type RetrySchedule } from './config.ts';
+import { configuredDelay } from './effective-delay.ts';
 import { listsOnlySafeFailures, optionsRetryOnlySafeFailures } from './error-filters.ts';
 import { listedMethods, writeMethodOf } from './http-methods.ts';
 import { bypassesMethodRules } from './library-rules.ts';
@@ -41,11 +42,12 @@ export function effectsOfDerivedClient(program: Program, site: OptionSite): Effe
 const UNUSED: Unknown = { kind: 'unknown', reason: 'no known request waits as these options say' };
 
 /**
- * The client's delays are not judged if each request is sent once, or gets its delay or jitter from other options.
+ * The delays of a client or a request are not judged if each request is sent once, or gets its delay or jitter from other options.
  * Jitter that no options set is missed at the nearest retry option only.
  */
 export function unusedClientDelay(program: Program, site: OptionSite): Partial<RetrySchedule> | undefined {
-  const requests = isDerivedClient(site) ? requestsOf(program, site) : [];
+  const own = requestAt(program, site.ref, site.callee);
+  const requests = isDerivedClient(site) ? requestsOf(program, site) : [own].filter((request) => request !== undefined);
   if (requests.length === 0) return undefined;
   const { delay, jitter } = site.facts;
   const isSkippedWrite = (request: Request): boolean =>
@@ -56,6 +58,10 @@ export function unusedClientDelay(program: Program, site: OptionSite): Partial<R
   const jitterSource = (request: Request): OptionSource | undefined =>
     setterOf(request, jitter.path) ?? setterOf(request, delay.computed) ?? request.sources.find((source) => isSite(program, site, source));
   const isElsewhere = (source: OptionSource | undefined): boolean => source !== undefined && source.ref.call !== site.ref.call;
+  // In ofetch, a request's count is a retry of its own, so the delay that it inherits is judged there.
+  const inherited = own && setterOf(own, delay.computed);
+  if (inherited !== undefined && site.facts.methods === undefined && isElsewhere(inherited))
+    return configuredDelay({ program, facts: site.facts, options: inherited.options });
   if (retried.every((request) => isElsewhere(setterOf(request, delay.computed)))) return { delay: UNUSED, jitter: UNUSED };
   return retried.every((request) => isElsewhere(jitterSource(request))) ? { jitter: UNUSED } : undefined;
 }
@@ -101,11 +107,22 @@ function nearerSources({ ref }: OptionSite, { sources }: Request): readonly Opti
   return sources.slice(0, own);
 }
 
-/** The sources whose retry options reach the request. In ky 1, a bare `retry: 2` discards those behind it. */
+/** The sources whose retry options reach the request. In ky, `retry: undefined` discards those behind it, and in ky 1 so does `retry: 2`. */
 function sourcesInForce(program: Program, { facts: { methods } }: OptionSite, { sources }: Request): readonly OptionSource[] {
-  const group = methods?.resetByCount === true ? methods.path?.split('.')[0] : undefined;
-  const last = sources.findIndex(({ options }) => unsplitOptionValues(program, options, group).some(({ is }) => is === 'constant'));
+  const group = methods?.accumulates === true ? methods.path?.split('.')[0] : undefined;
+  const isBareCount = ({ options }: OptionSource): boolean =>
+    methods?.resetByCount === true && unsplitOptionValues(program, options, group).some(({ is }) => is === 'constant');
+  const last = sources.findIndex((source) => isBareCount(source) || writesUndefined(program, source, group));
   return last === -1 ? sources : sources.slice(0, last + 1);
+}
+
+/** `{ retry: { methods: undefined } }` for the path `retry.methods`. */
+function writesUndefined(program: Program, { options }: OptionSource, path: string | undefined): boolean {
+  const keys = path?.split('.') ?? [];
+  return unsplitOptionValues(program, options, keys.slice(0, -1).join('.')).some(
+    (owner) =>
+      owner.is === 'object' && owner.ref.unit.value(literalProperty(owner.ref.unit, owner.ref.id, keys.at(-1) ?? ''))?.kind === 'undefined',
+  );
 }
 
 function isSite(program: Program, { facts }: OptionSite, { options }: OptionSource): boolean {
@@ -158,11 +175,13 @@ function retriesWrite(program: Program, site: OptionSite, request: Request): Ans
   if (bypassesMethodRules(program, site)) return 'yes';
   const method = writeMethodOf(program, ref, callee);
   let otherwise: Answer = 'no';
-  for (const { options } of sourcesInForce(program, site, request)) {
-    const listed = listedMethods(program, facts, options);
+  for (const source of sourcesInForce(program, site, request)) {
+    const listed = listedMethods(program, facts, source.options);
+    // A list that cannot be read may replace those behind it, as ky's `replaceOption(['get'])` does.
+    if (listed === 'unresolved' && unsplitOptionValues(program, source.options, methods.path).length > 0) return 'unknown';
     if (listed === 'unresolved') otherwise = 'unknown';
     else if (listed?.includes(method) === true) return 'yes';
-    const replacesList = Array.isArray(listed) && methods.accumulates !== true;
+    const replacesList = methods.accumulates === true ? writesUndefined(program, source, methods.path) : Array.isArray(listed);
     if (replacesList) break;
   }
   return otherwise;

@@ -1,8 +1,9 @@
 /** Which uses of a retry library do not retry a failed remote call? They produce no site. */
 import { functionBody, type Block, type FileUnit } from '../../../link/ir/index.ts';
 import { argument, optionAt, truthAssumingDefaults, type Program } from '../../../link/values/index.ts';
-import { isLocalOperation } from '../attempts/local-operations.ts';
+import { areLocalTasks } from '../attempts/local-operations.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
+import { possibleArguments } from '../effects/call-inputs.ts';
 import { equalsConstant } from './config.ts';
 import { pluginSkipsAllRequests } from './http-methods.ts';
 import { retriesSynchronousSteps } from './local-pipelines.ts';
@@ -26,8 +27,12 @@ export function isExemptOptionSite(program: Program, site: OptionSite): boolean 
 
 /** `pRetry(() => fs.rename(from, to))` puts no load on another service. */
 function retriesOnlyLocalCalls(program: Program, site: OptionSite): boolean {
-  const callbacks = retriedCallbacks(program, site);
-  return callbacks.length > 0 && callbacks.every((fn) => isLocalOperation(program, fn));
+  const { operation } = site.callee;
+  const position = operation.is === 'retry' ? operation.runs : undefined;
+  return areLocalTasks(
+    program,
+    typeof position === 'number' ? possibleArguments(program, site.ref, position) : retriedCallbacks(program, site),
+  );
 }
 
 function retriesOnlyPolls(program: Program, site: OptionSite): boolean {
