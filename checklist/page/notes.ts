@@ -47,6 +47,9 @@ export function notesOf(review: Review): readonly PageNote[] {
   const mayHaveBreaker = review.serviceDependencies.some(({ service, breaker }) => breaker !== 'none' && !bare.includes(service));
   const whereBare = mayHaveBreaker || held('2.1').length > 0 ? ` in the code of ${bare.join(', ')}` : '';
   const handMade = lacking('hand-made-lock');
+  const scattered = stated(lacking('scattered-policy')).map((note, index) =>
+    index === 0 ? { ...note, text: `No single policy for timeouts and retries was seen. ${note.text}` } : note,
+  );
   // Where nothing was found, an absence means nothing.
   const unseen = (holds: boolean, text: string): Notes => saidIf(holds && review.nothingFound === undefined, text);
   const byGuideline: Readonly<Record<number, readonly Notes[]>> = {
@@ -62,7 +65,7 @@ export function notesOf(review: Review): readonly PageNote[] {
     ],
     4: [stated(held('4.6'))],
     6: [unseen(!hasTable('locks') && handMade.length === 0 && !asks('locks'), 'No lock was recognised.')],
-    8: [listed('Locks that use no lock library', handMade)],
+    8: [listed('Locks that use no lock library', handMade), scattered],
     9: [
       stated(lacking('no-health-check')),
       listed('Health endpoints', held('9.2')),

@@ -22,6 +22,20 @@ const SAFEGUARDS: Readonly<Partial<Record<string, string>>> = {
   'no-decision-record': 'recent decision records',
 } satisfies Partial<Record<RiskId, string>>;
 
+/** By guideline: what its rules and hotspots look for, which is less than its question asks. */
+const SOUGHT: Readonly<Partial<Record<number, string>>> = {
+  1: 'call without a timeout',
+  2: 'unbounded read or fan-out',
+  3: 'retry loop or redelivery',
+  4: 'lease or ordering by the clock',
+  5: 'local state',
+  6: 'race on a database',
+  7: 'writes in separate steps',
+  8: 'remote call in middleware',
+  9: 'unawaited remote call',
+  10: 'ignored finding',
+};
+
 /** Call it again whenever the open work changes. */
 export function withStandings(review: Review): Review {
   return { ...review, guidelines: review.guidelines.map((guideline) => ({ ...guideline, standing: standingOf(guideline, review) })) };
@@ -103,7 +117,7 @@ function safeguardsNotSeen(number: number, { systemRisks, services, nothingFound
 }
 
 /** Short, so that most reasons share a terminal's line with their guideline. */
-function whyUndecided({ items }: GuidelineReview, review: Review): string {
+function whyUndecided({ number, items }: GuidelineReview, review: Review): string {
   if (review.nothingFound !== undefined) return 'too little was followed';
   const evidence = items.flatMap((item) => item.evidence);
   const places = (wanted: Evidence['verdict']): number => new Set(evidence.filter(({ verdict }) => verdict === wanted).map(lineKey)).size;
@@ -111,12 +125,14 @@ function whyUndecided({ items }: GuidelineReview, review: Review): string {
   const [hidden] = hiding.flatMap((spot) => spot.package ?? untracedPeer(spot, review) ?? []);
   if (places('accepted') > 0) return `a fault is accepted or dismissed in ${count(places('accepted'), 'place')}`;
   if (hidden !== undefined) return `${hidden} was not followed`;
-  if (places('unknown') > 0) return `unclear in ${count(places('unknown'), 'place')}`;
-  return places('holds') > 0 ? `no fault in ${count(places('holds'), 'place')}, but rules check only a part` : 'no such code seen';
+  if (places('unknown') > 0) return 'the rules could not tell';
+  const hasSettledHotspots = review.pageQuestions.some((question) => question.guideline === number && question.places.length > 0);
+  return places('holds') > 0 || hasSettledHotspots ? 'no fault seen, but rules check only a part' : `no ${SOUGHT[number] ?? 'fault'} seen`;
 }
 
-/** `PostgreSQL`, for a client whose calls were not found. */
+/** `PostgreSQL`, for a client whose calls were not found, unless other calls to that peer were. */
 function untracedPeer({ kind, path, line }: BlindSpot, { serviceDependencies }: Review): string | undefined {
   if (kind !== 'untraced client') return undefined;
-  return serviceDependencies.find(({ at }) => at.some((place) => place.path === path && place.line === line))?.peer;
+  const peer = serviceDependencies.find(({ at }) => at.some((place) => place.path === path && place.line === line))?.peer;
+  return serviceDependencies.some((one) => one.peer === peer && one.calls > 0) ? undefined : peer;
 }

@@ -34,12 +34,12 @@ const BEHIND_PACKAGE: Readonly<Record<Kind, Hidden>> = {
 export function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
   const inScope = unknownImports.filter(({ location }) => only?.files.has(location.path) !== false);
   const gaps = new Map<string, Gap>();
-  for (const { kind, name, location, isFile } of inScope) {
+  for (const { kind, name, location, senders } of inScope) {
     const key = `${kind} ${name}`;
     if (kind === 'missing' || gaps.has(key)) continue;
     const { noun, what, hides, items, untilDeclared = [] } = BEHIND_PACKAGE[kind];
     const isUnjudged = inScope.some((one) => one.kind === kind && one.name === name && one.hasUnjudgedCalls === true);
-    const why = isFile ? 'is a client whose code is not judged' : `looks like a ${noun} package and is not in the catalog`;
+    const why = senders ? 'is a generated client, whose code is not judged' : `looks like a ${noun} package and is not in the catalog`;
     gaps.set(key, {
       path: location.path,
       line: location.start.line,

@@ -36,6 +36,7 @@ export function systemOf(
   return buildSystem({
     name: repository.name.slice(repository.name.lastIndexOf('/') + 1),
     files,
+    generatedFiles: new Set(analysis.files.filter(({ context }) => context === 'generated').map(({ path }) => path)),
     sitesOf: (path) => judged.get(path) ?? (inContext.has(path) ? world.sites(path) : noSites(path)),
     packageOf: (path) => world.binder.packageOf(path),
     topology: world.topology(files, configuredBindings(deployment)),

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
+import { withStandings } from '../../checklist/page/standing.ts';
 import { toChecklist } from '../../src/index.ts';
 import { toHtml, toMarkdown, toSummary } from '../../src/report/index.ts';
 import { answerBatch, checkJson, fallacies } from '../support/real-cli.ts';
@@ -63,6 +64,51 @@ describe('a verdict', () => {
     const root = service("app.locals.stores[process.env.ROLE] = require('knex')({ client: 'pg', connection: process.env.DATABASE_URL });");
     expect(await standing(root, 3)).toMatchObject({ verdict: 'not decided', reason: 'PostgreSQL was not followed' });
     expect((await standing(service(''), 3)).reason).not.toContain('followed');
+  });
+
+  it('does not call a store unfollowed whose calls were found through another client', async () => {
+    const root = service(`const { Pool } = require('pg'), pool = new Pool({ query_timeout: 900, connectionTimeoutMillis: 900 });
+      app.get('/a', () => pool.query('SELECT 1'));`);
+    const review = await json(root);
+    const store = review.serviceDependencies.find(({ peer }) => peer === 'PostgreSQL');
+    const blindSpots = [{ ...store.at[0], kind: 'untraced client', reason: '', blocks: review.guidelines[2].items.map(({ id }) => id) }];
+    const reason = (...serviceDependencies: (typeof store)[]) =>
+      withStandings({ ...review, blindSpots, serviceDependencies }).guidelines[2].standing.reason;
+    const importer = { ...store, service: 'gateway', calls: 0 };
+    expect(reason(importer)).toBe('PostgreSQL was not followed');
+    expect(reason(importer, store)).not.toContain('followed');
+  });
+
+  it('says what was not seen, and counts no places that the page does not list', async () => {
+    const review = await json(service("app.get('/a', (req, res) => res.json(Date.now() > req.query.until));"));
+    expect([4, 6].map((number) => review.guidelines[number - 1].standing.reason)).toEqual([
+      'no lease or ordering by the clock seen',
+      'no race on a database seen',
+    ]);
+    const [item] = review.guidelines[5].items;
+    const reasonWith = (verdict: 'unknown' | 'holds') => {
+      const items = [{ ...item, evidence: [{ path: 'main.js', line: 2, verdict, note: '' }] }];
+      return withStandings({ ...review, guidelines: [{ ...review.guidelines[5], items }] }).guidelines[0].standing.reason;
+    };
+    expect(reasonWith('unknown')).toBe('the rules could not tell');
+    expect(reasonWith('holds')).toBe('no fault seen, but rules check only a part');
+  });
+
+  it('has the place of a scattered policy in its section', async () => {
+    const text = await page("app.get('/a', () => require('axios').get('https://a.example.com', { timeout: 900 }));");
+    expect(text).toContain('Not seen: one policy for timeouts and retries');
+    expect(text).toMatch(/### 8\. .+\n\nNo single policy for timeouts and retries was seen\. .+2 HTTP clients.+main\.js:2/);
+    expect(await page('')).not.toContain('policy for timeouts');
+  });
+
+  it.each([70, 80, 90])('is cut between words on a screen of %i columns', async (width) => {
+    const review = await json(service(''));
+    const reason = 'Unmistakable '.repeat(20).trim();
+    const guidelines = review.guidelines.map((one) => ({ ...one, standing: { ...one.standing, reason } }));
+    const screen = toSummary({ ...review, guidelines }, { colours: false, brief: true, width });
+    expect(screen).toContain('Unmistakable …');
+    expect([...new Set(screen.match(/\bUn\S*/g))]).toEqual(['Unmistakable']);
+    expect(Math.max(...screen.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(width);
   });
 
   it('keeps its reason whole on the first screen of the demo', async () => {
@@ -151,6 +197,26 @@ describe('what was not followed', () => {
       },
     );
     expect((await json(root)).pageDependencies.map(({ name }) => name)).toEqual(['rates.example.com', 'depot.js']);
+  });
+
+  it('gives no row to browser code that sends requests, even behind a generated file', async () => {
+    const root = service("require('./menu.jsx');\nrequire('./screens.js');", {
+      'menu.jsx': "'use client';\nexport const Menu = () => <a onClick={() => fetch('/signout', { method: 'POST' })}>Sign out</a>;",
+      'screens.js': "// This file was automatically generated. Do not edit.\nexport { Menu } from './menu.jsx';",
+    });
+    const review = await json(root);
+    expect(review.pageDependencies.map(({ name }) => name)).toEqual(['rates.example.com']);
+    expect(toMarkdown(review)).not.toMatch(/Not followed|menu\.jsx|screens\.js/);
+  });
+
+  it.each([
+    ["const Eth = require('web3-eth'); app.locals.eth = new Eth(process.env.NODE_URL);", ['Ethereum node']],
+    ["const { create } = require('@wppconnect-team/wppconnect'); app.get('/a', () => create({ session: 'a' }));", ['WhatsApp Web']],
+    ["const { TapClient } = require('@lightningpolar/tapd-api'); app.locals.tap = TapClient.create({});", ['Taproot Assets daemon']],
+    ["const { defaultLogger } = require('@wppconnect-team/wppconnect'); defaultLogger.info('up');", []],
+    ["app.locals.db = require('level')('./data');", []],
+  ])('names the peers of %s', async (code, peers) => {
+    expect((await json(service(code))).pageDependencies.map(({ name }) => name)).toEqual(['rates.example.com', ...peers]);
   });
 
   it('hides the columns that are unknown in every row', async () => {

@@ -233,9 +233,12 @@ export const vendors: readonly Product[] = [
       '@ethersproject/wallet',
       'viem',
       'web3',
+      'web3-eth',
       'web3-providers-http',
     ],
   },
   { name: 'Solana node', ...api, packages: ['@solana/web3.js'] },
+  { name: 'Taproot Assets daemon', ...api, packages: ['@lightningpolar/tapd-api'], creates: ['create'] },
+  { name: 'WhatsApp Web', ...api, packages: ['@wppconnect-team/wppconnect'], creates: ['create'] },
   { name: 'Alchemy', ...api, packages: ['alchemy-sdk'], hosts: ['alchemy.com'] },
 ];

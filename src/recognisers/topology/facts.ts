@@ -239,8 +239,8 @@ export interface UnknownImport {
   readonly isOnlyByVerb?: true;
   /** Some file gives the package an address or credentials. Without that, it may work within the process. */
   readonly isRemote?: true;
-  /** It is no package: `name` is the path of a client that is not judged, such as a generated one. */
-  readonly isFile?: true;
+  /** It is no package: `name` is the path of a module that is not judged, and these files send its requests. */
+  readonly senders?: readonly string[];
 }
 
 /** A call, decorator or base class that comes from an uncatalogued package. */

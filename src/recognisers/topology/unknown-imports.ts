@@ -29,8 +29,10 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
     .flatMap(({ specifier, span }): UnknownImport[] => {
       const target = program.binder.resolve(unit.path, specifier);
       if (target.kind === 'unresolved' && target.internal) return [{ kind: 'missing', name: specifier, location: locate(unit, span) }];
-      if (target.kind === 'file' && isUnjudgedClient(program, target.path))
-        return [{ kind: 'http', name: target.path, isFile: true, location: locate(unit, span) }];
+      if (target.kind === 'file') {
+        const senders = unjudgedSenders(program, target.path);
+        return senders.length > 0 ? [{ kind: 'http', name: target.path, senders, location: locate(unit, span) }] : [];
+      }
       if (target.kind !== 'package' || !isUnknownPackage(program, target.name)) return [];
       const { name } = target;
       const kind = LOCK_PACKAGE.test(name) ? 'lock' : QUEUE_PACKAGE.test(name) || QUEUE_PRODUCT.test(name) ? 'queue' : undefined;
@@ -39,16 +41,20 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
     });
 }
 
-/** A module that is not judged, such as OpenAPI's output, and that sends requests from such code. */
-const isUnjudgedClient = defineQuery(
-  (program: Program, path: string): boolean => {
+/** For a module that is not judged, such as OpenAPI's output: the files of such code through which it sends requests. */
+const unjudgedSenders = defineQuery(
+  (program: Program, path: string): readonly string[] => {
     const isUnjudged = (unit: FileUnit | undefined): unit is FileUnit => unit !== undefined && filePosition(program, unit) === undefined;
-    if (!isUnjudged(program.unit(path))) return false;
+    if (!isUnjudged(program.unit(path))) return [];
     return [...filesUsedBy(program, [path])]
       .map((used) => program.unit(used))
       .filter(isUnjudged)
-      .flatMap((unit) => [...operationsIn(program, unit, 'client'), ...operationsIn(program, unit, 'remote-call')])
-      .some(({ callee }) => callee.library.category === 'http');
+      .filter((unit) =>
+        [...operationsIn(program, unit, 'client'), ...operationsIn(program, unit, 'remote-call')].some(
+          ({ callee }) => callee.library.category === 'http',
+        ),
+      )
+      .map((unit) => unit.path);
   },
   { key: (_program, path) => path },
 );

@@ -15,10 +15,15 @@ const INDENT = '   ';
 const PRIORITY: readonly string[] = ['fails', 'not seen', 'to judge', 'not decided', 'holds', 'question'];
 
 /** Wraps plain text to at most `limit` lines, and cuts the last. */
-export function linesOf(text: string, limit: number, width: number, indent = ''): readonly string[] {
+export function linesOf(text: string, limit: number, width: number, indent = '', clip = clipEnd): readonly string[] {
   const lines = wrap(text, width, indent).split('\n');
   const last = lines.slice(limit - 1).map((line, index) => (index === 0 ? line : line.trimStart()));
-  return [...lines.slice(0, limit - 1), last.join(' ')].filter(Boolean).map((line) => clipEnd(line, width));
+  return [...lines.slice(0, limit - 1), last.join(' ')].filter(Boolean).map((line) => clip(line, width));
+}
+
+/** Cuts after the last whole clause, or else word: `Reads have no limit. Not seen: a circui…` becomes `Reads have no limit. …`. */
+function clipWords(line: string, width: number): string {
+  return columnsOf(line) <= width ? line : clipEnd(line, width).replace(/^(.*\S[.;]|.*\S) .*…$/, '$1 …');
 }
 
 /** With `room`, the rows take at most that many lines, or else two each. */
@@ -43,7 +48,8 @@ export function verdictLines(glances: readonly Glance[], palette: Palette, width
     .slice(0, Math.max(0, room - parts.length));
   return parts.flatMap((part) => {
     const { text, style } = part;
-    const lines = room === Infinity ? wrap(text, width, INDENT).split('\n') : linesOf(text, wrapped.includes(part) ? 2 : 1, width, INDENT);
+    const limit = wrapped.includes(part) ? 2 : 1;
+    const lines = room === Infinity ? wrap(text, width, INDENT).split('\n') : linesOf(text, limit, width, INDENT, clipWords);
     return lines.map((line) => style(line));
   });
 }
