@@ -115,8 +115,8 @@ function ofOff(states: DeadlineOption, { off = [], notOff = [] }: OptionShows, b
   const wrongOff = notOff
     .filter((value) => stated.includes(value))
     .map((value) => `the catalog says that ${value} switches it off, but the call ended`);
-  // Where there is a default, a value without effect leaves that in force, and nothing ends while the lab watches either.
-  const ambiguous = byDefault.kind === 'finite' || states.coverage === 'connect';
+  // Where there is a default or a heartbeat, a value without effect leaves that in force, and nothing ends while the lab watches either.
+  const ambiguous = byDefault.kind === 'finite' || byDefault.heartbeats === true || states.coverage === 'connect';
   const missing = ambiguous
     ? []
     : off.filter((value) => !stated.includes(value)).map((value) => `${value} switches it off, which the catalog does not say`);

@@ -48,7 +48,7 @@ function judgeNest(nest: RetryNest): SiteVerdict<MessageId> {
   return breaks(location, total === undefined ? 'unknown' : 'product', data, {
     related,
     notes: layers.flatMap(libraryNotes),
-    yieldsTo: { rules: ['require-retry-limit', 'require-backoff'], at: [location] },
+    yieldsTo: { rules: ['require-retry-limit', 'require-backoff'], at: [location], onlyAboveLow: true },
   });
 }
 

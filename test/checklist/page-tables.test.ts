@@ -38,7 +38,14 @@ describe('the table of dependencies', () => {
       { mongoose: '8' },
       `import mongoose from 'mongoose'; await mongoose.connect(process.env.MONGO_URL); const Item = mongoose.model('Item', {});
       ${route('await Item.findById(req.params.id)')}`,
-      { name: 'MongoDB', timeout: 'timeout unknown: the connection URL may carry a timeout' },
+      { name: 'MongoDB', timeout: 'no timeout unless its URL sets one' },
+    ],
+    [
+      'does not count heartbeats as a timeout',
+      { mongoose: '8' },
+      `import mongoose from 'mongoose'; await mongoose.connect('mongodb://db.internal/shop'); const Item = mongoose.model('Item', {});
+      ${route('await Item.findById(req.params.id)')}`,
+      { timeout: 'no timeout while heartbeats succeed' },
     ],
     [
       'finds a host behind replace',

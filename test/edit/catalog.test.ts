@@ -28,7 +28,9 @@ describe('the timeout edit of every catalog entry', () => {
     const edited = usages.flatMap(({ source, dependencies }) => {
       const text = source(REQUIRED_OPTIONS[library.id]) + bounds.map((method) => `(await use()).${method}();\n`).join('');
       const site = sitesIn(text, dependencies).deadlines.at(-1);
-      const fixed = site?.deadline.kind === 'none' || site?.deadline.kind === 'default' ? fixedText(text, site.remedy) : undefined;
+      const isUnset =
+        site?.deadline.kind === 'unknown' ? site.deadline.open === 'heartbeats' : ['none', 'default'].includes(site?.deadline.kind ?? '');
+      const fixed = site && isUnset ? fixedText(text, site.remedy) : undefined;
       return fixed === undefined ? [] : [{ fixed, dependencies }];
     });
     expect(edited.length, usages[0]?.source()).toBeGreaterThan(0);

@@ -72,7 +72,7 @@ function joined(notes: readonly Related[], others: readonly Related[]): readonly
 function primaryFor({ yieldsTo, severity, unused }: Judgement, byLocation: ReadonlyMap<string, Judgement>): Judgement | undefined {
   if (!yieldsTo) return undefined;
   const isWeaker = (primary: Judgement): boolean =>
-    (primary.severity === 'low' && severity !== 'low') || (primary.unused === true && !unused);
+    (primary.severity === 'low' && (severity !== 'low' || yieldsTo.onlyAboveLow === true)) || (primary.unused === true && !unused);
   return yieldsTo.rules
     .flatMap((rule) => yieldsTo.at.map((location) => byLocation.get(keyOf(rule, location))))
     .find((found) => found !== undefined && !isWeaker(found));

@@ -45,13 +45,13 @@ it('accepts an outer retry that skips the failures of the inner one', async () =
   expect(await messageOf('no-nested-retry', source('if (error.response?.status === 429) throw error;'))).toBe('');
 });
 
-it('becomes a note on a finding of the same retry', async () => {
+it('reports a nest beside a low finding on the same retry', async () => {
   const rulesWith = async (pause: string): Promise<readonly string[]> => {
     const source = `import OpenAI from 'openai'; const ai = new OpenAI();
       export async function list() { for (let i = 0; i < 9; i++) { try { return await ai.models.list(); } catch { ${pause} } } }`;
     const { findings } = await run(['no-nested-retry', 'require-backoff'], source);
     return findings.map(({ rule, severity }) => `${rule} ${severity === 'low' ? 'is low' : 'fails'}`).sort();
   };
-  expect(await rulesWith('await sleep(200);')).toEqual(['require-backoff is low']);
+  expect(await rulesWith('await sleep(200);')).toEqual(['no-nested-retry is low', 'require-backoff is low']);
   expect(await rulesWith('')).toEqual(['require-backoff fails']);
 });

@@ -48,7 +48,12 @@ describe('a tailable cursor that waits 30 s', () => {
   });
 
   it('is not advised a signal', async () => {
-    const { findings } = await runCase({ rule: 'require-timeout', files: project(driver('')), marks: [], options: { max: 20_000 } });
+    const { findings } = await runCase({
+      rule: 'require-timeout',
+      files: project(driver(', { socketTimeoutMS: 40000 }')),
+      marks: [],
+      options: { max: 20_000 },
+    });
     expect(findings[0]?.fix).toMatch(/^Set `socketTimeoutMS: \d+` in the options, above any `maxAwaitTimeMS`\.$/);
   });
 });
