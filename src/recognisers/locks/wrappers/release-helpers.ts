@@ -9,6 +9,7 @@ import type { LockRelease } from '../../../link/program-facts.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
 import { topLevelFunction } from '../model/position.ts';
 import { enclosingFunctionName } from '../model/syntax.ts';
+import { ttlOf } from '../primitives/ttl.ts';
 import { callsNamedAsDelete } from '../releases/key-deletions.ts';
 import { ownerCheckOfDeletion } from '../releases/owner-check.ts';
 import { deletionsOfLock } from '../releases/release-calls.ts';
@@ -34,12 +35,16 @@ function sitesForCaller(program: Program, { unit, call: helperCall }: CallRef, r
     .callsIn(helperCall.function)
     .filter((call) => startsAfter(helperCall, call))
     .flatMap((call) => {
-      const primitive = acquisitionAt(program, { unit, call })?.primitive;
-      if (primitive === undefined) return [];
+      const acquisition = acquisitionAt(program, { unit, call });
+      if (acquisition === undefined) return [];
+      const { primitive } = acquisition;
+      const ttl = ttlOf(program, acquisition);
+      const neverExpires = ttl.kind === 'none' && ttl.later !== true;
       return deletionsOfLock(program, { unit, call }, helperCall, primitive)
         .filter(({ site, mayCheckOwner }) => site.call === remove.call && !mayCheckOwner)
-        .map((deletion) =>
-          releaseSite(program, remove.unit, { call: remove.call, owner: ownerCheckOfDeletion(program, deletion) }, primitive),
-        );
+        .map((deletion) => ({
+          ...releaseSite(program, remove.unit, { call: remove.call, owner: ownerCheckOfDeletion(program, deletion) }, primitive),
+          neverExpires,
+        }));
     });
 }
