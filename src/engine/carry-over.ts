@@ -182,14 +182,9 @@ function mayBeSameCall(old: Site, site: Site): boolean {
   const addresses = [old, site].map(({ file, call }) => (call === undefined ? '' : callTarget(file, call).address));
   // These read the same in every file, unlike a constant that may be local or imported.
   const urls = addresses.filter((address) => address.includes('://') || address.startsWith('process.env.'));
-  // `${API}/users/${id}` ends in `users`, however `API` is spelled.
-  const ends = addresses.flatMap(
-    (address) =>
-      address
-        .replace(/^\w+:\/\//, '')
-        .match(/\/[\w-]+(?=\/|$)/g)
-        ?.at(-1) ?? [],
-  );
+  // `${API}/users/${id}` ends in `users`, however `API` is spelled. An end with a dot, as in `config.TABLE`, may stand for any.
+  const lastSegments = addresses.flatMap((address) => address.match(/(?<!\/)\/[\w.-]+(?=\/|$)/g)?.at(-1) ?? []);
+  const ends = lastSegments.filter((segment) => !segment.includes('.'));
   return isNear && new Set(urls).size <= 1 && new Set(ends).size <= 1;
 }
 

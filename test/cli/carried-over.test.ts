@@ -194,6 +194,15 @@ describe('one old finding', () => {
     write(root, 'a.js', file('', asking('order', 'orders')));
     expect(await reported(root, ...SINCE)).toEqual(['a.js:8']);
   });
+
+  it('excuses its own code in another file, where the end of the path is imported', async () => {
+    const constants = "export const BASE = 'https://rows.example';\nexport const TABLE = 'people';\n";
+    const rows = 'export async function rows() {\n  return await fetch(`${BASE}/v0/${TABLE}`);\n}\n';
+    const root = commitAll(scratch({ 'a.js': constants + rows }));
+    write(root, 'a.js', constants);
+    write(root, 'b.js', `import { BASE, TABLE } from './a.js';\n${rows}`);
+    expect(await reported(root, ...SINCE)).toEqual([]);
+  });
 });
 
 describe('a retried payment', () => {
