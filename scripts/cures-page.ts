@@ -1,16 +1,16 @@
 import type { Cure, VariantProof } from '../rules/shared/advice/cures.ts';
 
-/** The text of docs/reference/cures.md. */
+/** The text of bench/cures/advice.md. */
 export function curesPage(cures: Readonly<Record<string, Cure>>): string {
   const all = Object.values(cures);
   return `# Cures
 
 <!-- Generated from rules/shared/advice/cures.ts by \`npm run generate\`. -->
 
-A cure is a local edit, or says what must hold. This page lists every text, with the condition under which it works. The [rule pages](rules.md) have examples and
+A cure is a local edit, or says what must hold. This page lists every text, with the condition under which it works. The [rule pages](../../docs/reference/rules.md) have examples and
 alternatives, and [timeout advice](../../rules/require-timeout/libraries.md) has its own page.
 
-In a clone, \`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL, Redis or MongoDB, with a stand-in for other services.
+\`npm run lab -- hazards SCENARIO\` runs a scenario on PostgreSQL, Redis or MongoDB, with a stand-in for other services.
 A cure uses a store's own syntax only if it has run on that store. DynamoDB, D1, Upstash, and the conditional writes of Kubernetes, etcd, ZooKeeper
 and Consul get general words, which were not run there. The functions for Supabase ran on PostgreSQL, but not through \`rpc()\`.
 

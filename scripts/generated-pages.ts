@@ -14,10 +14,10 @@ import { ruleIndex } from './rule-index.ts';
 
 /** The text of each generated page, by its path. */
 export const pages: Readonly<Record<string, string>> = {
+  'bench/cures/advice.md': curesPage(cures),
   'docs/reference/catalog.md': catalogPage(catalog),
   'docs/reference/checklist.md': checklistPage(guidelines),
   'docs/reference/commands.md': commandsPage(createProgram({ io: processIo(), engine: loadEngine, exitCode: 0, pending: [] })),
-  'docs/reference/cures.md': curesPage(cures),
   'docs/reference/rules.md': ruleIndex(rules),
   'src/recognisers/README.md': recognisersPage(rules),
 };

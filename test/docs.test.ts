@@ -24,8 +24,8 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/
 );
 
 const written = pagesIn('docs');
-// The old advice belongs to the changelog, which links to it.
-const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page) && page !== 'docs/old-advice.md');
+// The rules' pages lead to their guides.
+const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page) && !['docs/payments.md', 'docs/cursors.md'].includes(page));
 
 it('the README links to the ten pages and the index, and the index to every page', () => {
   expect(manual).toHaveLength(10);

@@ -5,7 +5,7 @@ export interface Cure {
   readonly fix: string;
   /** The same cure for one store or situation. `{name}` is filled in from the finding. */
   readonly variants?: Readonly<Record<string, string>>;
-  /** Background for docs/reference/cures.md. No finding prints it, so a condition that prevents harm belongs in the text. */
+  /** Background for bench/cures/advice.md. No finding prints it, so a condition that prevents harm belongs in the text. */
   readonly condition: string;
   /** What would otherwise happen to work. Such a cure needs a proof under an overlap and a crash. */
   readonly prevents?: 'lost' | 'repeated' | 'reordered';
