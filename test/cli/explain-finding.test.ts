@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { analysis, at, finding } from '../support/analysis-literals.ts';
 import { analyse } from '../../src/engine/analyse.ts';
+import { write } from '../support/git-repository.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -46,10 +47,11 @@ describe('explain --finding', () => {
     const load = 'export const load = (url) => fetch(url);\n';
     const files = { '.git/': '', 'package.json': '{}', 'src/a.js': load, 'src/b.js': load, 'test/a.test.js': load };
 
-    async function explain(wanted: string) {
+    async function explain(wanted: string, cwd = scratch(files), env = {}) {
       const judged: string[][] = [];
       const result = await runCli(['explain', '--finding', wanted], {
-        cwd: scratch(files),
+        cwd,
+        env,
         analyse: async (options) => {
           const found = await analyse(options);
           judged.push(found.files.filter((file) => file.judged).map(({ path }) => path));
@@ -64,6 +66,18 @@ describe('explain --finding', () => {
       expect(judged).toEqual([['src/b.js']]);
       expect(asked.contexts).toEqual(['server']);
       expect((await explain(/fingerprint (\w+)/.exec(stdout)[1])).stdout).toBe(stdout);
+    });
+
+    it.each(['json', 'sarif'])('judges only the file of a fingerprint while the result of a check in %s is current', async (format) => {
+      const [cwd, env] = [scratch(files), { FALLACIES_CACHE_LOCATION: scratch() }];
+      const { stdout } = await explain('src/b.js:1', cwd);
+      const [, fingerprint] = /fingerprint (\w+)/.exec(stdout);
+      await runCli(['check', '--format', format], { cwd, env, analyse });
+      expect(await explain(fingerprint, cwd, env)).toMatchObject({ stdout, judged: [['src/b.js']] });
+      const whole = { stdout, judged: [['src/a.js', 'src/b.js']] };
+      expect(await explain(fingerprint, cwd, { ...env, FALLACIES_CACHE: '0' })).toMatchObject(whole);
+      write(cwd, 'src/a.js', '');
+      expect(await explain(fingerprint, cwd, env)).toMatchObject(whole);
     });
 
     it('finds a finding outside server code', async () => {

@@ -5,7 +5,9 @@ import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { StageCache } from '../../engine/stages.ts';
 import type { SettingsTree } from '../../settings/index.ts';
+import type { Io } from '../io.ts';
 import { ownFilesIn } from '../review/tool-output-files.ts';
+import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { loadOrCompute, warnIfNotStored } from '../shared-analysis.ts';
 
@@ -34,6 +36,21 @@ export function withCache(session: Session, flags: CacheFlags, tree: Tree = {}):
   return { ...session, engine: () => Promise.resolve({ analyse }) };
 }
 
+/** The result of a plain `check` of these files as they are now, if one is stored. Nothing is analysed. */
+export function storedCheck(selection: Selection, { io, config }: Session): Analysis | undefined {
+  const { root } = selection;
+  const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given: undefined, fallback: io.cacheDirectory });
+  if (directory === undefined) return undefined;
+  const host = workTreeHost(root, io);
+  const load = (hotspots: boolean): Analysis | undefined =>
+    new ResultCache<Analysis>(directory, host, keyOf({ ...selection, hotspots, contexts: ['server'] }, config)).load();
+  return load(true) ?? load(false);
+}
+
+function workTreeHost(root: string, io: Io): DiskHost {
+  return createFileHost(root, { watch: true, isHidden: ownFilesIn(root, io) });
+}
+
 async function analyseCached(
   options: AnalysisRequest,
   { cache: isEnabled = true, cacheLocation: given }: CacheFlags,
@@ -42,7 +59,7 @@ async function analyseCached(
 ): Promise<RecordedAnalysis> {
   const { root } = options;
   const isWorkTree = fileSystem === undefined;
-  const openHost = (): DiskHost => createFileHost(root, isWorkTree ? { watch: true, isHidden: ownFilesIn(root, io) } : { fileSystem });
+  const openHost = (): DiskHost => (isWorkTree ? workTreeHost(root, io) : createFileHost(root, { fileSystem }));
   const directory = isEnabled ? cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory }) : undefined;
   // Unsaved text is seldom checked twice.
   if (directory === undefined || options.buffers !== undefined) {

@@ -2,6 +2,7 @@ import type { Finding } from '../../../rules/shared/core/finding.ts';
 import { CONTEXTS } from '../options.ts';
 import { InputError } from '../../base/input-error.ts';
 import { toChain } from '../../report/index.ts';
+import { storedCheck } from '../check/cached-engine.ts';
 import { sourceReader } from '../check/source-reader.ts';
 import { wantsColours } from '../colours.ts';
 import { progressTo } from '../progress.ts';
@@ -20,14 +21,18 @@ const shortest = 6;
  * Analyses again, with every rule, and prints the findings that are meant: by fingerprint or its first characters, or by
  * place, `src/a.ts:12` or `src/a.ts:12:3`, as reports print it.
  */
-export async function explainFinding(wanted: string, given: readonly string[], { io, engine }: Session): Promise<void> {
+export async function explainFinding(wanted: string, given: readonly string[], session: Session): Promise<void> {
+  const { io, engine } = session;
   const selection = selectPaths(given, io.cwd);
   const place = typedPlace(wanted.replace(/^\.\//, ''));
   const isMeant = place === undefined ? hasFingerprint(wanted) : ({ location }: Finding): boolean => startsAt(location, place);
   const progress = progressTo(io.stderr);
   const { analyse } = await engine();
-  // A place names its file, but a fingerprint can belong to any.
-  const subset = place && ({ files: [place.file], hotspotsAnsweredBy: 'these-files' } as const);
+  // A place names its file. A fingerprint can belong to any, unless the `check` that printed it has left its result.
+  const files = place
+    ? [place.file]
+    : (storedCheck(selection, session)?.findings ?? []).filter(isMeant).map(({ location }) => location.path);
+  const subset = files.length > 0 && ({ files, hotspotsAnsweredBy: 'these-files' } as const);
   const asked = { ...selection, ...(subset && { subset }), reportCalls: true, onProgress: progress.tell };
   let analysis = await analyse({ ...asked, contexts: ['server'], preset: 'all' });
   // The report may have covered other contexts. ESLint's config, which this command does not read, may have the stricter options.
@@ -38,7 +43,7 @@ export async function explainFinding(wanted: string, given: readonly string[], {
   const meant = findings.filter(isMeant);
   if (meant.length === 0)
     throw new InputError(
-      `there is no finding '${wanted}' in ${String(findings.length)} findings${place ? ' of that file' : ''}; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12 in a saved file`,
+      `there is no finding '${wanted}' in ${String(findings.length)} findings${subset ? ' of that file' : ''}; pass a fingerprint from the JSON or SARIF report, or a location such as src/a.ts:12 in a saved file`,
     );
   const options = { colours: wantsColours(io), width: terminalWidth(io), source: sourceReader(selection.root) };
   const chains = meant.map((finding) => toChain(finding, options) + wrapMarkdown(workedExample(finding), options.width)).join('\n');
