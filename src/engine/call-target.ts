@@ -58,9 +58,11 @@ export function writeTarget(file: SourceFile, call: CallEvent): string {
   return describeWrite(new Describer(file), call);
 }
 
-/** The same, with its address as loose as in `looseTarget`. */
+/** The same, with its address as loose as in `looseTarget`, and the same for a local `PAY_URL` as for an imported one. */
 export function looseWriteTarget(file: SourceFile, call: CallEvent): string {
-  return describeWrite(new LooseDescriber(file), call).replace(API_VERSION, '/v');
+  const settings = file.facts.bindings.filter(({ kind, name }) => kind === 'const' && SETTING_NAME.test(name));
+  const localNames = new Map(settings.flatMap(({ name, writes }) => writes.map(({ value }) => [value, name] as const)));
+  return describeWrite(new LooseDescriber(file, localNames), call).replace(API_VERSION, '/v');
 }
 
 function describeWrite(describer: Describer, call: CallEvent): string {
@@ -154,10 +156,12 @@ class LooseDescriber extends Describer {
   /** The `GET` of `billing.GET(…)` is no setting. */
   #callee: ValueId | undefined;
   readonly #values: SourceFile['facts']['values'];
+  readonly #localNames: ReadonlyMap<ValueId, string> | undefined;
 
-  constructor(file: SourceFile) {
+  constructor(file: SourceFile, localNames?: ReadonlyMap<ValueId, string>) {
     super(file);
     this.#values = file.facts.values;
+    this.#localNames = localNames;
   }
 
   override call(call: CallEvent): string {
@@ -167,7 +171,8 @@ class LooseDescriber extends Describer {
 
   override value(id: ValueId): string {
     const value = id === this.#callee ? undefined : this.#values[id];
-    const name = value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
+    const written = value?.kind === 'import' ? value.name : value?.kind === 'member' && value.property;
+    const name = (value && this.#localNames?.get(id)) ?? written;
     // In `billing.BASE_URL`, only the object says which peer is meant.
     const namesPeer = typeof name === 'string' && SETTING_NAME.test(name) && !ADDRESS_OPTION.test(name.replaceAll('_', ''));
     return namesPeer ? `process.env.${name}` : super.value(id);

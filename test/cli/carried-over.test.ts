@@ -229,4 +229,19 @@ export async function pay(order) {
     await fallacies(root, 'baseline', '--prune');
     expect(await reported(root)).toEqual(expected);
   });
+
+  it.each([
+    ['PAY_URL', []],
+    ['REFUND_URL', ['a.js:6']],
+  ])('keeps its write only if %s is the constant that moved to another file', async (name, expected) => {
+    const root = await accepted({ 'a.js': `const PAY_URL = 'https://bank.example/charges';\n${paying('${PAY_URL}')}` });
+    expect(read(root, BASELINE)).toContain('"money": true');
+    write(
+      root,
+      'urls.js',
+      "export const PAY_URL = 'https://bank.example/charges';\nexport const REFUND_URL = 'https://bank.example/refunds';\n",
+    );
+    write(root, 'a.js', `import { ${name} } from './urls.js';\n${paying(`\${${name}}`)}`);
+    for (const gate of [[], ['--no-baseline', ...SINCE]]) expect(await reported(root, ...gate)).toEqual(expected);
+  });
 });
