@@ -91,17 +91,17 @@ function withMethod(advice: string, change: CheckThenAct['methodChange']): strin
   return change === undefined ? advice : fill(cures.claim.variants.method, { ...change });
 }
 
-const UNFINISHED_PAYMENT: Note = {
-  tag: 'unfinished payment',
+const PAID_ONCE: Note = {
+  tag: 'paid once',
   inFix: true,
-  text: 'Give each payment a key of its own, which a rerun sends again, and retry those that a failure left unfinished.',
+  text: 'Each payment must be made once: none may be repeated, or stay unpaid after a failure.',
 };
 const UPDATE_FIRST: Note = {
   tag: 'update first',
   inFix: true,
   text: 'If anything is paid for it, update first, and store the payment as pending in that transaction, so that a failed one is retried or given back.',
 };
-const PAY_ONCE = [UNFINISHED_PAYMENT, retryNotes.declined, moneyExamples.payment];
+const PAY_ONCE = [PAID_ONCE, moneyExamples.payment];
 const ONE_TRANSACTION: Note = {
   tag: 'one transaction',
   inFix: true,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { rules } from '../../rules/registry.ts';
 import { catalog } from '../../src/catalog/index.ts';
 import { describeLibrary } from '../../src/cli/explain/describe-library.ts';
-import { rulePage } from '../../src/cli/rule-page.ts';
+import { rulePageWithGuide } from '../../src/cli/rule-page.ts';
 import { write } from '../support/git-repository.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { runCli } from '../support/run-cli.ts';
@@ -19,13 +19,14 @@ describe('explain', () => {
     expect(stdout.split('\n').length).toBeLessThanOrEqual(60);
     expect(stdout).toContain(`fallacies explain ${id} --full\n`);
     const [page, reference = ''] = (await runCli(['explain', id, '--full'])).stdout.split(`\n# ${id}: reference\n`);
-    expect(page).toBe(rulePage(id));
+    expect(page).toBe(rulePageWithGuide(id));
     expect(reference.includes('\n## What is exempt\n')).toBe(page.includes('](reference.md)'));
   });
 
   it('lists the further examples of a page by their headings', async () => {
     const listed = async (id: string) => (await runCli(['explain', id])).stdout.match(/^- .+/gm) ?? [];
-    expect(await listed('require-fencing')).toContain('- A mail that is better lost than sent twice');
+    expect(await listed('require-fencing')).toContain('- Sending a mail under a lock');
+    expect(await listed('require-idempotency-key')).toContain('- Paying from a job');
     expect(await listed('no-swallowed-remote-error')).toEqual([expect.stringContaining('A refund'), expect.stringContaining('A failed')]);
     expect(await listed('require-lock-ttl')).toEqual([]);
   });

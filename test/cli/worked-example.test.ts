@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { EXAMPLES } from '../../src/cli/explain/example-headings.ts';
-import { rulePage } from '../../src/cli/rule-page.ts';
+import { rulePage, wholeRuleText } from '../../src/cli/rule-page.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const service = (code: string, dependencies = {}) =>
   scratch({ '.git/': '', 'package.json': JSON.stringify({ main: 'a.ts', dependencies }), 'a.ts': code });
-const formOf = (rule: string, heading: string) => rulePage(rule).split(`\n### ${heading}`)[1].split('\n##')[0];
+const formOf = (rule: string, heading: string) => wholeRuleText(rule).split(`\n### ${heading}`)[1].split('\n##')[0];
 const codeIn = (form: string) => [...form.matchAll(/```ts\n[^`][^]*?```/g)].map(([block]) => block);
 
 async function explained(rule: string, code: string, dependencies?: object) {
@@ -16,32 +16,34 @@ async function explained(rule: string, code: string, dependencies?: object) {
 }
 
 it.each(Object.entries(EXAMPLES))('every heading for %s is on its page, once', (rule, rows) => {
-  const headings = [...rulePage(rule).matchAll(/^###? (.*)/gm)].map(([, heading]) => heading);
+  const headings = [...wholeRuleText(rule).matchAll(/^###? (.*)/gm)].map(([, heading]) => heading);
   expect(rows.filter(([start]) => headings.filter((heading) => heading.startsWith(start)).length !== 1)).toEqual([]);
 });
 
 it.each([
-  ['require-idempotency-key', 'An order that pays'],
-  ['require-idempotency-key', 'A balance that is paid'],
-  ['require-idempotency-key', 'A job with a stored row'],
-  ['require-idempotency-key', 'A webhook that credits'],
-  ['require-idempotency-key', 'A retry within one run'],
-  ['require-idempotency-key', 'A repeated job'],
+  ['require-idempotency-key', 'Paying the sellers'],
+  ['require-idempotency-key', 'Paying out a balance'],
+  ['require-idempotency-key', 'Paying from a job'],
+  ['require-idempotency-key', 'Crediting a payment'],
+  ['require-idempotency-key', 'Retrying a request'],
+  ['require-idempotency-key', 'Sending from a job'],
   ['no-swallowed-remote-error', 'A refund after'],
   ['no-swallowed-remote-error', 'A failed cancellation'],
   ...Object.entries(EXAMPLES)
     .filter(([rule]) => ['require-fencing', 'no-wall-clock-ordering'].includes(rule))
     .flatMap(([rule, rows]) =>
-      rows.filter(([start]) => !['Right', 'A request to a receiver'].includes(start)).map(([start]) => [rule, start]),
+      rows
+        .filter(([start]) => !['Right', 'Calling another service', 'Enforcing a capacity'].includes(start))
+        .map(([start]) => [rule, start]),
     ),
-  ['require-timeout', 'A fetch whose body'],
-  ['require-timeout', 'An HTTP client'],
-  ['require-timeout', 'An AWS call'],
-  ['require-timeout', 'A Redis client'],
-  ['require-timeout', 'A PostgreSQL pool'],
-  ['require-jitter', 'A loop that waits'],
-  ['require-jitter', 'A queue that has'],
-  ['require-jitter', 'A client that takes'],
+  ['require-timeout', 'Calling fetch'],
+  ['require-timeout', 'Sharing an HTTP client'],
+  ['require-timeout', 'Calling AWS'],
+  ['require-timeout', 'Using a Redis client'],
+  ['require-timeout', 'Using a PostgreSQL pool'],
+  ['require-jitter', 'Waiting for a lock'],
+  ['require-jitter', 'Retrying jobs'],
+  ['require-jitter', 'Reconnecting'],
 ])('a finding of %s in the wrong code of "%s" gets its right code', async (rule, heading) => {
   const [wrong, right] = codeIn(formOf(rule, heading));
   const text = await explained(rule, wrong.slice('```ts\n'.length, -'```'.length));
@@ -50,10 +52,15 @@ it.each([
 });
 
 it("prints an example's cautions, and those of the example that it refers to", async () => {
-  const [wrong] = codeIn(formOf('require-idempotency-key', 'A balance that is paid'));
+  const [wrong] = codeIn(formOf('require-idempotency-key', 'Paying out a balance'));
   const text = (await explained('require-idempotency-key', wrong.slice(6, -3))).replaceAll(/\s+/g, ' ');
   expect(text).toContain('so also run a job that pays open rows.');
   expect(text).toContain('Keep both the key and the lookup.');
+});
+
+it('prints the cautions that the reference has for a checked insert', async () => {
+  const [wrong] = codeIn(formOf('require-fencing', 'Inserting a row'));
+  expect(await explained('require-fencing', wrong.slice(6, -3))).toContain('READ COMMITTED');
 });
 
 it("prints no example of another library's cure", async () => {

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { jobPayment, PAYOUT_GUARDS } from '../../lab/hazards/cures/job-payment.ts';
 import { sourcesOf } from '../../lab/hazards/cures/results.ts';
-import { rulePage } from '../../src/cli/rule-page.ts';
+import { rulePageWithGuide } from '../../src/cli/rule-page.ts';
 import { runCase } from '../support/run-case.ts';
 
 const FILE = 'cures/job-payment.ts';
 const sources = sourcesOf('job-payment', jobPayment.advised);
 const [setup, ...functions] = (sources.get(FILE) ?? '').split('export async function ');
-const form = rulePage(jobPayment.rule).split('### A job with a stored row for each payment')[1]?.split('\n##')[0] ?? '';
+const form = rulePageWithGuide(jobPayment.rule).split('### Paying from a job')[1]?.split('\n##')[0] ?? '';
 
 /** The body of a variant, under the page's schedule. */
 function scheduled(variant: string): string {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { scenarios as coordination } from '../../lab/coordination/scenarios/index.ts';
 import { EXAMPLES, readExample, type Lab, type Variant } from '../../lab/hazards/examples.ts';
 import { pageExamples } from '../../lab/hazards/scenarios/index.ts';
-import { rulePage } from '../../src/cli/rule-page.ts';
+import { rulePage, rulePageWithGuide } from '../../src/cli/rule-page.ts';
 import { blocks } from '../support/page.ts';
 
 /** Scenarios whose page has a shorter Wrong example, or that of another library. */
@@ -53,7 +53,7 @@ describe.each([
     });
   } else {
     it(`quotes the cure of ${name}`, () => {
-      expect(rulePage(rule)).toContain(fragment);
+      expect(rulePageWithGuide(rule)).toContain(fragment);
       expect(readExample(name, 'advised', lab)).toContain(fragment);
       expect(readExample(name, 'flagged', lab)).not.toContain(fragment);
     });
@@ -63,10 +63,11 @@ describe.each([
 it.each([
   ['require-idempotency-key', 'cures/deduplication.ts', 'AND EXISTS (SELECT FROM added)'],
   ['require-fencing', 'late-finish/postgres-by-token.ts', "WHERE id = $1 AND claim_token = $3 AND status = 'running'"],
+  ['require-fencing', 'cures/fence-at-read.ts', 'SET fence = $2 WHERE id = $1 AND fence <= $2 RETURNING balance'],
   ['require-fencing', 'cures/checked-insert.ts', 'FOR UPDATE'],
   ['no-wall-clock-ordering', 'cures/cursor.ts', '(tx, id) > ($1, $2) AND tx < pg_snapshot_xmin(pg_current_snapshot()) ORDER BY tx, id'],
 ])('the page of %s quotes the guard of %s', (rule, file, guard) => {
-  expect(rulePage(rule)).toContain(guard);
+  expect(rulePageWithGuide(rule)).toContain(guard);
   expect(readFileSync(path.join(EXAMPLES, file), 'utf8')).toContain(guard);
 });
 

@@ -4,12 +4,12 @@ import { confirmedPayment } from '../../lab/hazards/cures/confirmed-payment.ts';
 import { formatTable, readCureResults, sourcesOf } from '../../lab/hazards/cures/results.ts';
 import { KEY_COLUMN, routePayment, withdrawal } from '../../lab/hazards/cures/route-payment.ts';
 import { PINNED } from '../../lab/hazards/examples.ts';
-import { rulePage } from '../../src/cli/rule-page.ts';
+import { rulePageWithGuide } from '../../src/cli/rule-page.ts';
 import { findingsOf } from '../support/run-case.ts';
 
 const results = readCureResults();
 const readme = readFileSync(new URL('../../lab/hazards/README.md', import.meta.url), 'utf8');
-const formUnder = (heading: string) => rulePage(routePayment.rule).split(`### ${heading}\n`)[1]?.split('\n##')[0] ?? '';
+const formUnder = (heading: string) => rulePageWithGuide(routePayment.rule).split(`### ${heading}\n`)[1]?.split('\n##')[0] ?? '';
 
 /** The lab's files, with only this variant's route, under the page's path. */
 function programOf(id: string, variant: string) {
@@ -23,8 +23,8 @@ function programOf(id: string, variant: string) {
 }
 
 describe.each([
-  { id: 'route-payment', heading: 'An order that pays each seller once', wrong: 'statusTest', right: 'keyForEachShare' },
-  { id: 'withdrawal', heading: 'A balance that is paid out more than once', wrong: 'payThenClear', right: 'rowForEachWithdrawal' },
+  { id: 'route-payment', heading: 'Paying the sellers of an order', wrong: 'statusTest', right: 'keyForEachShare' },
+  { id: 'withdrawal', heading: 'Paying out a balance', wrong: 'payThenClear', right: 'rowForEachWithdrawal' },
 ])('$heading', ({ id, heading, wrong, right }) => {
   it('shows the routes and the column that the lab runs', () => {
     const shown = [...formUnder(heading).matchAll(/^app\.post[^\n]*\n(.*?)\n```/gms)].map(([, body]) => body);
@@ -41,7 +41,7 @@ describe.each([
 });
 
 it('shows the id that credits a subscription', () => {
-  expect(formUnder('A success route that credits each checkout once')).toContain("ON CONFLICT DO NOTHING', [session.id]");
+  expect(formUnder('Crediting a checkout on its success page')).toContain("ON CONFLICT DO NOTHING', [session.id]");
 });
 
 describe.each([

@@ -1,15 +1,16 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { HEADLINE_RULES } from '../../src/base/headline-rules.ts';
 import { rules } from '../../rules/registry.ts';
-import { blocks, HEADINGS, metadataLine, OPTIONAL_HEADINGS, section, type Heading } from '../support/page.ts';
+import { rulePage, rulePageWithGuide } from '../../src/cli/rule-page.ts';
+import { blocks, HEADINGS, HEADLINE_HEADINGS, metadataLine, OPTIONAL_HEADINGS, section, type Heading } from '../support/page.ts';
 import { findingsOf, runCase } from '../support/run-case.ts';
 
-const pageOf = (id: string) => readFileSync(new URL(`../../rules/${id}/index.md`, import.meta.url), 'utf8');
+// require-backoff is on that list only for its hotspots.
+const headlineRules: readonly string[] = HEADLINE_RULES.filter((id) => id !== 'require-backoff');
 
 const programs = rules.flatMap(({ id }) =>
   (['Wrong', 'Right', 'Common forms', 'Other fixes'] as const).flatMap((heading) =>
-    blocks(pageOf(id), heading).map((text, index) => ({
+    blocks(rulePageWithGuide(id), heading).map((text, index) => ({
       id,
       heading,
       number: index + 1,
@@ -20,14 +21,18 @@ const programs = rules.flatMap(({ id }) =>
 );
 
 describe.each(rules)('the page of $id', (rule) => {
-  const page = pageOf(rule.id);
+  const page = rulePage(rule.id);
+  const isHeadline = headlineRules.includes(rule.id);
 
   it("begins with the rule's id, description and metadata", () => {
-    expect(page.split('\n').slice(0, 6)).toEqual([`# ${rule.id}`, '', rule.description, '', metadataLine(rule), '']);
+    const definition = isHeadline ? [expect.stringMatching(/\*\*[\w ]+\*\* (?:is|means) /)] : [];
+    expect(page.split('\n\n## ')[0].split('\n\n')).toEqual([`# ${rule.id}`, rule.description, ...definition, metadataLine(rule)]);
   });
 
   it('has the fixed headings, each with a text', () => {
-    const expected = HEADINGS.filter((heading) => !OPTIONAL_HEADINGS.includes(heading) || page.includes(`\n## ${heading}\n`));
+    const expected = (isHeadline ? HEADLINE_HEADINGS : HEADINGS).filter(
+      (heading) => !OPTIONAL_HEADINGS.includes(heading) || page.includes(`\n## ${heading}\n`),
+    );
     expect([...page.matchAll(/^## (.+)$/gm)].map(([, heading]) => heading)).toEqual(expected);
     expect(expected.filter((heading) => section(page, heading).trim() === '')).toEqual([]);
   });
@@ -54,9 +59,8 @@ describe.each(rules)('the page of $id', (rule) => {
   });
 });
 
-// require-backoff is on that list only for its hotspots.
-describe.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the headline page of %s', (id) => {
-  const page = pageOf(id);
+describe.each(headlineRules)('the headline page of %s', (id) => {
+  const page = rulePageWithGuide(id);
 
   it.each(['Wrong', 'Right'] as const)('leads with one short %s example', (heading) => {
     expect(blocks(page, heading)).toHaveLength(1);
@@ -71,7 +75,9 @@ describe.each(HEADLINE_RULES.filter((id) => id !== 'require-backoff'))('the head
   });
 
   it('has no code that goes unchecked', () => {
-    expect(page.match(/^```(?!json)\w+$/gm)).toHaveLength(programs.filter((program) => program.id === id).length);
+    // test/lab/job-table.test.ts checks the complete worker.
+    const shown = page.replace(/^## A correct worker\n[^]*?(?=^## )/m, '');
+    expect(shown.match(/^```(?!json|sh)\w+$/gm)).toHaveLength(programs.filter((program) => program.id === id).length);
   });
 });
 
@@ -86,7 +92,7 @@ const BESIDE: Readonly<Record<string, readonly (readonly [string, string])[]>> =
 
 /** The rules named between a Right example and the next one, each with a reason. */
 function statedExceptions(id: string, heading: Heading, number: number): readonly string[] {
-  const text = section(pageOf(id), heading).split(/^```ts$/m)[number] ?? '';
+  const text = section(rulePageWithGuide(id), heading).split(/^```ts$/m)[number] ?? '';
   return [...text.matchAll(/^\[`([a-z-]+)`\]\(\S+\) still reports this example: \S/gm)].map(([, rule = '']) => rule);
 }
 

@@ -18,15 +18,21 @@ export type Heading = (typeof HEADINGS)[number];
 
 export const OPTIONAL_HEADINGS: readonly Heading[] = ['Common forms', 'Other fixes', 'Recognised forms'];
 
+/** A headline rule says what it reports, and when to do without it, before its many examples. */
+export const HEADLINE_HEADINGS: readonly Heading[] = [
+  ...new Set<Heading>(['Wrong', 'Right', 'Why', 'What is reported', 'When not to use it', ...HEADINGS]),
+];
+
 /** The line of a rule's page that follows from its metadata. */
-export function metadataLine({ preset, severity, items, fallacy }: Rule): string {
-  const [guideline] = items[0].split('.');
-  return `Preset \`${preset}\` · severity ${severity} · design review G${guideline ?? ''}, item${items.length > 1 ? 's' : ''} ${items.join(', ')} · fallacy: ${fallacy}`;
+export function metadataLine({ preset, severity, items }: Rule): string {
+  const answered = `item${items.length > 1 ? 's' : ''} ${new Intl.ListFormat('en-GB').format(items)}`;
+  return `This rule is in the \`${preset}\` preset, and its usual severity is ${severity}. It helps to answer ${answered} of the [design review's checklist](../../docs/reference/checklist.md).`;
 }
 
-/** The text under one heading. */
+/** The text under one heading, or under each, if a page and its guide both have it. */
 export function section(page: string, heading: Heading): string {
-  return page.split(`\n## ${heading}\n`)[1]?.split('\n## ')[0] ?? '';
+  const [, ...parts] = page.split(`\n## ${heading}\n`);
+  return parts.map((part) => part.split('\n## ')[0]).join('');
 }
 
 /** The programs under one heading. */

@@ -7,15 +7,15 @@ function example(rule: string, ...headings: readonly string[]): Note & { readonl
 }
 
 const KEYS = 'require-idempotency-key';
-const BALANCE = 'A balance that is paid out more than once';
-const JOB = 'A job with a stored row for each payment';
+const BALANCE = 'Paying out a balance';
+const JOB = 'Paying from a job';
 
 export const moneyExamples = {
   payment: example(KEYS, JOB),
   schedule: example(KEYS, JOB, BALANCE),
-  route: example(KEYS, 'An order that pays each seller once', BALANCE),
-  credit: example(KEYS, 'A webhook that credits each payment once'),
-  checkout: example(KEYS, 'A success route that credits each checkout once'),
+  route: example(KEYS, 'Paying the sellers of an order', BALANCE),
+  credit: example(KEYS, 'Crediting a payment in a webhook'),
+  checkout: example(KEYS, 'Crediting a checkout on its success page'),
   refund: example('no-swallowed-remote-error', 'A refund after a lost reply'),
   cancellation: example('no-swallowed-remote-error', 'A failed cancellation'),
 };

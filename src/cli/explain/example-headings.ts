@@ -1,4 +1,4 @@
-/** Says which example on a rule's page shows the fix of a finding. */
+/** Says which example on a rule's page or guide shows the fix of a finding. */
 import { cures } from '../../../rules/shared/advice/cures.ts';
 import { moneyExamples } from '../../../rules/shared/advice/money-examples.ts';
 import { retryNotes } from '../../../rules/shared/advice/retry-notes.ts';
@@ -13,43 +13,45 @@ const { cursor, deduplication, fence, idempotencyKey, permanentClaim, versionChe
 /** The rules whose fixes differ too much for one example. The first part that matches applies. Other rules show their "Right". */
 export const EXAMPLES: Readonly<Record<string, readonly Row[]>> = {
   'require-timeout': [
-    ['A call whose caller passes a signal', 'AbortSignal.any'],
-    ['A fetch whose body is read at once', 'The time includes reading the body'],
-    ['An AWS call', 'abortSignal: AbortSignal.timeout'],
-    ['An HTTP client', ' in the config.', 'client'],
-    ['A Redis client', /set `commandTimeout: \w+` in the options/i],
-    ['A PostgreSQL pool', 'If this pool runs transactions'],
+    ["Keeping a caller's signal", 'AbortSignal.any'],
+    ['Calling fetch', 'The time includes reading the body'],
+    ['Calling AWS', 'abortSignal: AbortSignal.timeout'],
+    ['Sharing an HTTP client', ' in the config.', 'client'],
+    ['Using a Redis client', /set `commandTimeout: \w+` in the options/i],
+    ['Using a PostgreSQL pool', 'If this pool runs transactions'],
   ],
   'require-jitter': [
-    ['A loop that waits for a lock', cures.backoff.variants.addedJitter, 'contention'],
-    ['A queue that has an option', 'backoff.jitter'],
-    ['A queue that has an option', 'settings.backoffStrategies'],
-    ['A client that takes a function', 'retryStrategy'],
+    ['Waiting for a lock', cures.backoff.variants.addedJitter, 'contention'],
+    ['Retrying jobs', 'backoff.jitter'],
+    ['Adding jitter in Bull', 'settings.backoffStrategies'],
+    ['Reconnecting', 'retryStrategy'],
     ['Right', cures.backoff.variants.addedJitter],
   ],
   'require-idempotency-key': [
-    ['A webhook that credits', deduplication.fix],
-    ['A webhook that credits', deduplication.variants.postgres],
-    ['A retry within one run', idempotencyKey.variants.stableKey, 'perAttempt'],
-    ['A repeated job', 'reused in every attempt', 'redelivered'],
+    ['Crediting a payment', deduplication.fix],
+    ['Crediting a payment', deduplication.variants.postgres],
+    ['Retrying a request', idempotencyKey.variants.stableKey, 'perAttempt'],
+    ['Sending from a job', 'reused in every attempt', 'redelivered'],
     ['Right', 'reused in every attempt'],
   ],
   'require-fencing': [
-    ['A request to a receiver', permanentClaim.variants.unlessKeyed],
-    ['A mail that is better lost', permanentClaim.variants.first],
-    ['An insert after a check', fence.variants.insert],
-    ['An insert after a check', fence.variants.parentVersion],
-    ['A late worker', fence.variants.claim],
+    ['Calling another service', permanentClaim.variants.unlessKeyed],
+    ['Sending a mail', permanentClaim.variants.first],
+    ['Inserting a row', fence.variants.insert],
+    ['Enforcing a capacity', fence.variants.insert],
+    ['Inserting a row', fence.variants.parentVersion],
+    ['Enforcing a capacity', fence.variants.parentVersion],
+    ['Finishing a job', fence.variants.claim],
     ['Right', versionCheck.variants.row],
   ],
   'no-wall-clock-ordering': [
-    ['A version that is compared', cures.storeVersion.variants.increment],
-    ['Events from several machines', cures.logicalClock.fix],
-    ['An edit whose author', versionCheck.variants.lastWrite],
-    ['A paged list', 'Sort by time and id'],
-    ['Messages that share a time', cures.tieBreak.fix],
-    ['A poller', cursor.fix],
-    ['A sync', cursor.fix],
+    ['Using the time as a version', cures.storeVersion.variants.increment],
+    ['Ordering events', cures.logicalClock.fix],
+    ['Letting the newest edit', versionCheck.variants.lastWrite],
+    ['Paging through', 'Sort by time and id'],
+    ['Sorting chat messages', cures.tieBreak.fix],
+    ['Polling for', cursor.fix],
+    ['Syncing changes', cursor.fix],
   ],
   'require-error-listener': [
     ['A cache that the service can do without', cures.errorListener.variants.nodeRedis],

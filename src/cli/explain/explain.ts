@@ -2,7 +2,7 @@ import { rules } from '../../../rules/registry.ts';
 import { catalog, sharedTimeouts, type LibraryFacts, type SharedTimeout } from '../../catalog/index.ts';
 import { didYouMean } from '../../base/nearest.ts';
 import { rulesMatching } from '../rule-info.ts';
-import { rulePage, rulePageWithReference } from '../rule-page.ts';
+import { rulePageWithGuide, wholeRuleText } from '../rule-page.ts';
 import { describeLibrary } from './describe-library.ts';
 import { describeTopics, topicNames } from './describe-topics.ts';
 import { listRules } from './list-rules.ts';
@@ -52,7 +52,7 @@ export function suggestName(name: string): string {
 }
 
 function describeRule(id: string, { width, full }: ExplainStyle): string {
-  return wrapMarkdown(full ? rulePageWithReference(id) : overviewOf(id, rulePage(id)), width);
+  return wrapMarkdown(full ? wholeRuleText(id) : overviewOf(id, rulePageWithGuide(id)), width);
 }
 
 function listMatchingRules(part: string): readonly string[] {

@@ -25,7 +25,7 @@ export function overviewOf(id: string, page: string): string {
   ].join('\n\n')}\n`;
 }
 
-/** The headings under which the page has further code. Each says what its example assumes. */
+/** The headings under which the page has further code. Each names the situation that its example fits. */
 function otherExamples(sections: readonly string[]): readonly string[] {
   const parts = sections.flatMap((section) => section.split(/^### /m).slice(1));
   return parts.filter((part) => /^```[jt]s/m.test(part)).map((part) => part.slice(0, part.indexOf('\n')));

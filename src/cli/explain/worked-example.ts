@@ -1,6 +1,6 @@
 /** Takes the worked example for a finding from its rule's page or guides. */
 import type { Finding } from '../../../rules/shared/core/finding.ts';
-import { ruleTexts } from '../rule-page.ts';
+import { wholeRuleText } from '../rule-page.ts';
 import { headingsFor } from './example-headings.ts';
 
 interface Section {
@@ -11,10 +11,10 @@ interface Section {
 /** As Markdown, with the cautions. Empty if no example shows this fix. */
 export function workedExample(finding: Finding): string {
   const { rule, headings } = headingsFor(finding);
-  const sections = ruleTexts(rule).flatMap(sectionsOf);
+  const sections = sectionsOf(wholeRuleText(rule));
   const chosen = headings.flatMap((start) => sections.find(({ heading }) => heading.startsWith(start)) ?? []);
   if (chosen.length === 0) return '';
-  // An example may leave cautions to another: "The cautions for [a job that pays](#a-job-…) apply too."
+  // An example may leave cautions to another: "The cautions for [a job that pays](#paying-from-a-job) apply too."
   const isLinked = ({ heading, body }: Section): boolean =>
     body.includes('\nRight:\n') && chosen.some((one) => one.body.includes(`](#${anchorOf(heading)})`));
   const shown = [...new Set([...chosen, ...sections.filter(isLinked)])];
@@ -28,7 +28,7 @@ export function workedExample(finding: Finding): string {
 function sectionsOf(page: string): readonly Section[] {
   return page
     .replaceAll('\r\n', '\n')
-    .split(/^#{2,3} /m)
+    .split(/^#{1,3} /m)
     .slice(1)
     .map((text) => ({ heading: text.slice(0, text.indexOf('\n')), body: text.slice(text.indexOf('\n')) }));
 }

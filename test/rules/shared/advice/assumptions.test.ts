@@ -61,7 +61,7 @@ it.each<[string, string, string, RegExp]>([
       ${PAY_SELLERS}
       await pool.query("UPDATE orders SET status = 'released' WHERE id = $1", [id]);
     }`,
-    /Give each payment a key of its own/,
+    /Each payment must be made once.*See "Paying from a job"/,
   ],
   [
     'an order that pays several sellers under a lock',

@@ -63,7 +63,7 @@ it.each(["cron.schedule('0 * * * *', pay)", "new Worker('payouts', pay)"])(
       await stripe.transfers.create({ amount });
       await pool.query('UPDATE payouts SET paid = true WHERE id = $1', [id]);
     } }`);
-    expect(fixes).toEqual([expect.stringMatching(/^Each payment must .*period.*`idempotencyKey`.*See "A job with a stored row/)]);
+    expect(fixes).toEqual([expect.stringMatching(/^Each payment must .*period.*`idempotencyKey`.*See "Paying from a job/)]);
   },
 );
 
