@@ -24,18 +24,12 @@ it.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'lab/README.md', 'test/
 );
 
 const written = pagesIn('docs');
-// The rules' pages lead to their guides.
-const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page) && !['docs/payments.md', 'docs/cursors.md'].includes(page));
+const manual = written.filter((page) => /^docs\/[a-z-]+\.md$/.test(page));
 
-it('the README links to the ten pages and the index, and the index to every page', () => {
-  expect(manual).toHaveLength(10);
-  expect(relativeLinks(path.join(root, 'README.md'))).toEqual(expect.arrayContaining(['docs/README.md', ...manual]));
+it('the README links to each task page and the index, and the index to every page', () => {
+  expect(relativeLinks(path.join(root, 'README.md'))).toEqual(expect.arrayContaining(['docs/README.md#reference', ...manual]));
   const indexed = ['README.md', ...relativeLinks(path.join(root, 'docs/README.md'))].map((link) => `docs/${link}`);
   expect(indexed).toEqual(expect.arrayContaining(written));
-});
-
-it.each(manual)('%s opens with an example', (page) => {
-  expect(readFileSync(path.join(root, page), 'utf8')).toMatch(/^# .+\n\n(?:.+\n\n)?```/);
 });
 
 it('gives each release in the changelog a date and the same headings, in order', () => {

@@ -120,7 +120,7 @@ describe('a new call on an old client', () => {
 });
 
 it('advises the base branch for a pull request, since base.sha can be stale', () => {
-  const page = readFileSync(new URL('../../docs/ci.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../docs/reference/github.md', import.meta.url), 'utf8');
   expect(page).toContain('origin/${{ github.base_ref }}');
   expect(page).not.toContain('pull_request.base.sha');
 });

@@ -373,7 +373,7 @@ it.each<[string, Record<string, string>, string, readonly string[]]>([
   ['a commit without code', { PRE_COMMIT: '1', GIT_INDEX_FILE: '.git/index' }, 'notes.md', []],
   ['another hook runner', {}, '', []],
 ])('the documented pre-commit hook judges the files of %s', async (_, env, staged, expected) => {
-  const argv = /entry: \S+ (.*)/.exec(codeBlocks('ci.md', 'yaml').join('\n'))?.[1]?.split(' ') ?? [];
+  const argv = /entry: \S+ (.*)/.exec(codeBlocks('hooks.md', 'yaml').join('\n'))?.[1]?.split(' ') ?? [];
   const cwd = repository();
   if (staged) write(cwd, staged, fetching('staged'));
   git(cwd, 'add', '-A');

@@ -11,7 +11,7 @@ import { scratch } from '../support/scratch.ts';
 
 beforeAll(installCli);
 
-const blockWith = (language: string, text: string) => codeBlocks('ci.md', language).find((block) => block.includes(text)) ?? '';
+const blockWith = (language: string, text: string) => codeBlocks('hooks.md', language).find((block) => block.includes(text)) ?? '';
 const SCRIPT = blockWith('sh', 'stop_hook_active');
 
 function project(installedIn = '.') {

@@ -1,5 +1,5 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Log } from 'sarif';
 import { beforeEach, describe, expect, it, type TestContext } from 'vitest';
@@ -19,7 +19,8 @@ interface Action {
 const packageRoot = path.resolve(import.meta.dirname, '../..');
 const actionText = readFileSync(path.join(packageRoot, 'action.yml'), 'utf8');
 const action = parse(actionText) as Action;
-const [, gitlabRecipe = '', preCommitRecipe = ''] = codeBlocks('ci.md', 'yaml');
+const [, gitlabRecipe = ''] = codeBlocks('ci.md', 'yaml');
+const [preCommitRecipe = ''] = codeBlocks('hooks.md', 'yaml');
 
 /** Runs a script with the options that GitHub gives `shell: bash`. */
 function bash(script: string, cwd: string, env: Strings = {}): SpawnSyncReturns<string> {
@@ -223,19 +224,33 @@ describe('the documented recipe', () => {
     return root;
   }
 
-  it('for GitLab fails the job and leaves its report', (context) => {
+  it('for GitLab fails a merge request only for what it adds, and always leaves its report', (context) => {
     skipWithoutBash(context);
     const { fallacies: job } = parse(gitlabRecipe) as { fallacies: { script: string[]; artifacts: { reports: { codequality: string } } } };
     const root = installed();
-    expect(bash(job.script.join('\n'), root).status).toBe(1);
-    expect(JSON.parse(readFileSync(path.join(root, job.artifacts.reports.codequality), 'utf8'))).toMatchObject([
-      { location: { path: 'a.ts' } },
-    ]);
+    const head = () => bash('git rev-parse HEAD', root).stdout.trim();
+    const pipeline = (diffBase: string, target = '') => {
+      const variables = { CI_MERGE_REQUEST_DIFF_BASE_SHA: diffBase, CI_MERGE_REQUEST_TARGET_BRANCH_SHA: target };
+      const { status } = bash(job.script.join('\n'), root, variables);
+      const report = path.join(root, job.artifacts.reports.codequality);
+      const issues = JSON.parse(readFileSync(report, 'utf8')) as { location: { path: string } }[];
+      rmSync(report);
+      return { status, paths: issues.map(({ location }) => location.path).sort() };
+    };
+    const start = head();
+    expect(pipeline(''), 'the default branch').toEqual({ status: 0, paths: ['a.ts'] });
+    write(root, 'b.ts', fetching('b'));
+    commitAll(root);
+    expect(pipeline(start), 'a merge request that adds b.ts').toEqual({ status: 1, paths: ['a.ts', 'b.ts'] });
+    const target = head();
+    write(root, 'c.ts', 'export const c = 1;');
+    commitAll(root);
+    expect(pipeline(start, target), 'merged results, where the target has b.ts').toEqual({ status: 0, paths: ['a.ts', 'b.ts'] });
   });
 
   it('for a SARIF upload fails only if the answers file is broken', (context) => {
     skipWithoutBash(context);
-    const script = codeBlocks('ci.md', 'sh').find((block) => block.includes('executionSuccessful')) ?? '';
+    const script = codeBlocks('reference/reviews-in-ci.md', 'sh').find((block) => block.includes('executionSuccessful')) ?? '';
     const root = installed();
     write(root, 'design-review.yml', 'version: 1\n');
     expect(bash(script, root).status).toBe(0);
@@ -245,7 +260,7 @@ describe('the documented recipe', () => {
 
   it('for lint-staged judges each root by its own baseline', async (context) => {
     skipWithoutBash(context);
-    const config = path.join(scratch({ 'config.mjs': codeBlocks('ci.md', 'js')[0] ?? '' }), 'config.mjs');
+    const config = path.join(scratch({ 'config.mjs': codeBlocks('hooks.md', 'js')[0] ?? '' }), 'config.mjs');
     const { default: tasks } = (await import(config)) as { default: Record<string, (files: string[]) => string> };
     const command = Object.values(tasks)[0]?.(['a.ts']) ?? '';
     const root = installed();

@@ -65,7 +65,7 @@ it('the README and the manual give the same steps', () => {
   expect(codeBlocks('eslint.md', 'js')[0]).toBe(STAND_ALONE);
   expect(readme).toMatch(/flat config.+append `fallacies\.configs\.check`.+put `fallacies\.configs\.parser` first/);
   expect(readme).toMatch(/`\.eslintrc`.+\(docs\/eslint\.md#with-eslintrc\)/);
-  expect(readme).toMatch(/neither.+save this as `eslint\.config\.mjs`, and run `npx eslint \.`/);
+  expect(readme).toMatch(/no config.+save this as `eslint\.config\.mjs`, and run `npx eslint \.`/);
 });
 
 describe.each(['eslint8', 'eslint9', 'eslint'] as const)('%s with a flat config', (version) => {

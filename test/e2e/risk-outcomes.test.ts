@@ -1,4 +1,4 @@
-/** Follows docs/review.md with the installed package, and a stand-in for the GitHub command line. */
+/** Follows docs/agent-review.md and docs/review.md with the installed package, and a stand-in for the GitHub command line. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -53,9 +53,9 @@ it('takes drafts to their outcomes, and files one ticket for the confirmed risk'
   const review = () => JSON.parse(run('node_modules/.bin/fallacies review --format json')) as Review;
 
   const [hotspot = 'no hotspot'] = openHotspotsOf(review()).map(({ fingerprint }) => shortId(fingerprint));
-  const blocks = tokensOf(path.join(installed, 'docs/review.md')).flatMap((token) =>
-    token.type === 'code' && token.lang !== 'text' ? token : [],
-  );
+  const blocks = ['docs/agent-review.md', 'docs/review.md']
+    .flatMap((page) => tokensOf(path.join(installed, page)))
+    .flatMap((token) => (token.type === 'code' && token.lang !== 'text' ? token : []));
   const outputs = blocks.map(({ lang, text }) => {
     if (text.includes('--drafts')) run('node_modules/.bin/fallacies answer --stdin --by agent --proposed', JSON.stringify(DRAFTS));
     if (text.includes('--new-since')) editCitedCode(cwd);

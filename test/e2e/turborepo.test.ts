@@ -39,7 +39,7 @@ it('reviews the demo under Turborepo, repeats only what changed, and merges the 
   const read = (file: string): string => readFileSync(path.join(demo, file), 'utf8');
   expect(read('review.html')).toContain('from 3 reports of demo');
   expect(read('payments/review.json')).toContain('"ms": 3000');
-  expect(read('turbo.json')).toBe(codeBlocks('ci.md', 'json').find((block) => block.includes('globalDependencies')));
+  expect(read('turbo.json')).toBe(codeBlocks('reference/reviews-in-ci.md', 'json').find((block) => block.includes('globalDependencies')));
 
   for (const input of ['k8s/mesh.yaml', 'fallacies.config.json', 'design-review.yml']) {
     const before = read(input);

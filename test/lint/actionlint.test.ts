@@ -25,7 +25,7 @@ describe('actionlint', () => {
   });
 
   it('accepts the documented matrix of reviews', () => {
-    expect(actionlint(codeBlocks('ci.md', 'yaml').at(-1) ?? '')).toMatchObject({ status: 0, stdout: '' });
+    expect(actionlint(codeBlocks('reference/reviews-in-ci.md', 'yaml').at(-1) ?? '')).toMatchObject({ status: 0, stdout: '' });
   });
 
   // It does not look into the steps of a composite Action, so they are given to it as a reusable workflow.
