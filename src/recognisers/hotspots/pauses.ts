@@ -24,7 +24,7 @@ import { reachOfCall } from '../../models/calls/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isSleep, pausesLocally } from '../../models/sleep/index.ts';
 import { isLog } from '../errors/index.ts';
-import { pausePolicy, unresolvedHelperRetries } from '../retries/index.ts';
+import { pausePolicy, repeatsLocalTasks, unresolvedHelperRetries } from '../retries/index.ts';
 import { anyMatches, argumentNames, declarationSpan, namesIn, siteAt } from './site.ts';
 
 /** Each is placed at the loop around it, if there is one. */
@@ -69,7 +69,8 @@ function repeatsOnlyFileCalls(program: Program, unit: FileUnit, pause: CallEvent
   const isFileCall = (call: CallEvent): boolean =>
     callees(program, { unit, call }).some((callee) => callee.is === 'external' && fileSystemModules.has(callee.package));
   const isLocal = (call: CallEvent): boolean => reachOfCall(program, { unit, call }).locality === 'local';
-  return repeated.some((call) => isFileCall(call) && !isInCatch(unit, call)) && repeated.every(isLocal);
+  const isOwnFileWork = repeated.some((call) => isFileCall(call) && !isInCatch(unit, call)) && repeated.every(isLocal);
+  return isOwnFileWork || repeatsLocalTasks(program, unit, repeated);
 }
 
 /** `catch (error) { await sleep(800); throw error; }` slows down a guesser. In a consumer, it delays the next delivery. */

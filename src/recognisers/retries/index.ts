@@ -1,4 +1,5 @@
 /** The parts of the retry analysis that other concepts may import. */
+export { repeatsLocalTasks } from './attempts/local-operations.ts';
 export { isErrorClass } from './attempts/failure-values.ts';
 export { StatusEvaluator } from './conditions/status-evaluator.ts';
 export { classifyIdempotencyKey } from '../../models/side-effects/index.ts';

@@ -7,6 +7,7 @@ import {
   callsInBlock,
   callsWithin,
   functionBody,
+  rootOf,
   usesOfValue,
   type CallEvent,
   type FileUnit,
@@ -48,7 +49,11 @@ function passedByCallers(program: Program, { unit, function: id, index, path }: 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
 function isLocalOperation(program: Program, fn: FunctionValue): boolean {
   const reach = reachOfFunction(program, fn).locality;
-  if (reach === 'remote') return false;
+  // `method.apply(client, args)` may run anything, unlike `Object.prototype.toString.call(value)`.
+  const forwardsCall = bodyCalls(fn).some(
+    ({ unit, call }) => ['apply', 'call'].includes(unit.methodName(call)) && unit.value(rootOf(unit.facts, call.callee))?.kind !== 'global',
+  );
+  if (reach === 'remote' || forwardsCall) return false;
   return bodyCalls(fn).some((ref) => startsProcess(program, ref)) || (completesLocally(program, fn) ?? reach === 'local');
 }
 
