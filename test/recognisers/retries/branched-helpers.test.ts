@@ -28,7 +28,7 @@ const callers = (length: number): string => `
 
 function stepsFor(branches: number, length: number): number {
   const program = programOf({ 'remember.ts': remember(branches), 'service.ts': callers(length) });
-  expect(retriesOf(program, program.unit('service.ts')!)).toHaveLength(length);
+  expect(retriesOf(program, program.unit('service.ts'))).toHaveLength(length);
   return program.effort.spent.total;
 }
 
@@ -44,8 +44,8 @@ test('a further caller pays for each test of the helper, and not for each of its
 
 function helpersIn(text: string) {
   const program = programOf({ 'helper.ts': text });
-  const unit = program.unit('helper.ts')!;
-  const { id } = unit.facts.functions.find(({ name }) => name === 'remember')!;
+  const unit = program.unit('helper.ts');
+  const { id } = unit.facts.functions.find(({ name }) => name === 'remember');
   return { program, unit, id, helpers: helpersOf(program, { is: 'function', unit, function: id }) };
 }
 
@@ -56,7 +56,7 @@ test('two retries of one function do not share a policy for the same caller', ()
     remember(() => fetch('https://a.dev'));`);
   const frame = program.frame(
     { is: 'function', unit, function: id },
-    { unit, call: unit.facts.calls.find((call) => unit.callName(call) === 'remember')! },
+    { unit, call: unit.facts.calls.find((call) => unit.callName(call) === 'remember') },
   );
   expect(frame).toBeDefined();
   expect(helpers.map((helper) => policyOf(program, helper, frame).attempts)).toMatchObject([{ count: 2 }, { count: 5 }]);
@@ -64,12 +64,12 @@ test('two retries of one function do not share a policy for the same caller', ()
 
 test('a policy that is first asked inside a cycle does not keep an intermediate value', () => {
   const { program, helpers } = helpersIn(remember(0));
-  const settled = helpers[0]!.policyFor();
+  const settled = helpers[0].policyFor();
   const count = defineQuery((): number => Math.min(3, Number((policyOf(program, helper).attempts as { count?: number }).count) + 1), {
     initial: 0,
   }) as (program: Program) => number;
   const helper = {
-    ...helpers[0]!,
+    ...helpers[0],
     policyFor: () => ({ ...settled, attempts: { kind: 'finite', by: 'count', count: count(program) } as const }),
   };
   expect(count(program)).toBe(3);
