@@ -5,8 +5,12 @@ import { mayBeServerCode } from './imported-by-server.ts';
 import { filesLoadedBy } from './loaded-folders.ts';
 import type { ClassifiedFile, Layout } from './reclassify.ts';
 
-/** The entry points and what they import by value, directly or not, up to client-only modules. */
-export function loadedByEntries({ binder, packageOf }: Layout, files: readonly ClassifiedFile[]): ReadonlySet<ClassifiedFile> {
+/** The entry points, the `exported` files, and what they import by value, directly or not, up to client-only modules. */
+export function loadedByEntries(
+  { binder, packageOf }: Layout,
+  files: readonly ClassifiedFile[],
+  exported: readonly ClassifiedFile[],
+): ReadonlySet<ClassifiedFile> {
   const byPath = new Map(files.map((file) => [file.path, file]));
   function imported({ path }: ClassifiedFile, specifier: string): ClassifiedFile | undefined {
     const resolution = binder.resolve(path, specifier);
@@ -41,10 +45,7 @@ export function loadedByEntries({ binder, packageOf }: Layout, files: readonly C
   }
   follow([...files.filter(({ entry }) => entry === 'file' || entry === 'parts'), ...files.flatMap(loadedByPath)], () => true);
   // A package may export its test doubles too, such as `mock-event-bus.ts`.
-  follow(
-    files.filter(({ entry }) => entry === 'exports'),
-    ({ context }) => context !== 'test',
-  );
+  follow(exported, ({ context }) => context !== 'test');
   return reached;
 }
 
