@@ -99,19 +99,22 @@ export async function chargeTwice() {
     expect(review.systemRisks.find(({ rule }) => rule === 'require-timeout')?.at.path).toBe('src/main.ts');
   });
 
+  /** Its fix is short enough to leave room for the note in ESLint's message. */
+  const WITH_AXIOS = `import axios from 'axios';\n${RATES.replace('fetch', 'axios.get')}`;
+
   it('reads the same in ESLint, saved or not', () => {
-    const root = service();
+    const root = service({ 'src/rates.ts': WITH_AXIOS });
     const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, plugin.configs.check].flat();
-    for (const text of [RATES, `\n${RATES}`]) {
+    for (const text of [WITH_AXIOS, `\n${WITH_AXIOS}`]) {
       const messages = new Linter({ cwd: root }).verify(text, config, path.join(root, 'src/rates.ts'));
       expect(messages.map(({ severity, message }) => [severity, message.includes('No use of this code')])).toEqual([[2, true]]);
     }
   });
 
   it('is not called unused in an unsaved text that calls it', () => {
-    const root = service();
+    const root = service({ 'src/rates.ts': WITH_AXIOS });
     const config = [{ files: ['**/*.ts'], languageOptions: { parser } }, plugin.configs.check].flat();
-    const messages = new Linter({ cwd: root }).verify(`${RATES}await loadRates();`, config, path.join(root, 'src/rates.ts'));
+    const messages = new Linter({ cwd: root }).verify(`${WITH_AXIOS}await loadRates();`, config, path.join(root, 'src/rates.ts'));
     expect(messages.map(({ message }) => message.includes('No use of this code'))).toEqual([false]);
   });
 

@@ -124,7 +124,7 @@ describe('a route that pays out', () => {
   it('gets one finding, with advice for a route', async () => {
     const { findings, hotspots } = await check(route(TEST + PAY + CLOSE), [RULE]);
     expect(findings).toMatchObject([{ messageId: 'paidByRoute', severity: 'high', stakes: 'money' }]);
-    expect(findings[0]?.message).toMatch(/one payment must find the same row.*definite decline.*24 hours/);
+    expect(findings[0]?.message).toMatch(/Each payment must be made once.*24 hours.*Paying the sellers of an order/);
     expect(findings[0]?.message).not.toContain('schedule');
     expect(hotspots).toEqual([]);
   });
