@@ -18,14 +18,15 @@ export interface Link extends CallRef {
 export function repeatedWriteOn(program: Program, links: readonly Link[]): Hazard | undefined {
   const keyOf = ({ unit, id }: NonNullable<Link['callee']>): string => `${unit.path} ${id}`;
   const byFunction = groupBy(links, keyOf);
-  let write: CallRef | undefined;
-  search(
+  const writeBefore = (link: Link): CallRef | undefined => callsBefore(link).find((earlier) => mayWrite(program, earlier));
+  const { match } = search(
     links.filter((link) => runsAgain(program, link)),
     {
       next: ({ callee }) => (callee && byFunction.get(keyOf(callee))) ?? [],
-      matches: (link) => (write = callsBefore(link).find((earlier) => mayWrite(program, earlier))) !== undefined,
+      matches: (link) => writeBefore(link) !== undefined,
     },
   );
+  const write = match && writeBefore(match);
   return write && hazardAt('no-repeated-write', write.unit, write.call.span);
 }
 
