@@ -103,11 +103,12 @@ function passesErrorOn(unit: FileUnit, call: CallEvent): boolean {
 
 /** A helper counts only if each of its paths throws or answers, and the handler waits for it. */
 function outcomesOfHelper(program: Program, ref: CallRef): readonly Outcome[] {
-  const outcomes = (isLog(program, ref.unit, ref.call) ? [] : projectCallees(program, ref)).flatMap((fn) =>
-    factsOf(fn)?.async === true && !isAwaitedOrReturned(ref.call)
-      ? 'hidden'
-      : outcomesOfFunction(program, { ...fn, frame: program.frame(fn, ref) }),
-  );
+  const outcomes = (isLog(program, ref.unit, ref.call) ? [] : projectCallees(program, ref)).flatMap((fn) => {
+    const isLeftRunning = factsOf(fn)?.async === true && !isAwaitedOrReturned(ref.call);
+    // Most functions return normally, whatever they are given. Asking that first spares a walk for each chain of callers.
+    if (isLeftRunning || outcomesOfFunction(program, { ...fn, frame: undefined }).includes('hidden')) return 'hidden';
+    return outcomesOfFunction(program, { ...fn, frame: program.frame(fn, ref) });
+  });
   return outcomes.length > 0 && outcomes.every((outcome) => outcome === 'thrown' || outcome === 'answered') ? outcomes : ['hidden'];
 }
 
