@@ -8,7 +8,6 @@ import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { digestInputs, isInput } from './build-inputs.mjs';
 import { inlinePlugin } from './inline-asset.mjs';
-import { sharedShapesPlugin } from './shared-shapes.mjs';
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..');
 const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
@@ -31,7 +30,9 @@ async function bundle() {
     input: entries,
     platform: 'node',
     external: isProvided,
-    plugins: [inlinePlugin, sharedShapesPlugin],
+    plugins: [inlinePlugin],
+    // It only says that a few small chunks stay apart. test/e2e/start-up.test.ts checks what a command loads.
+    checks: { ineffectiveChunkOptimization: false },
     onLog(level, log, print) {
       // An import that is neither provided nor found would fail only at the user's.
       if (log.code === 'UNRESOLVED_IMPORT') throw new Error(log.message);

@@ -17,9 +17,12 @@ async function compactStyles(file) {
   return (await readFile(file, 'utf8')).replace(/\/\*[^]*?\*\//g, '').replace(/\s*\n\s*/g, ' ');
 }
 
-/** The source of a module whose default export is the asset's text. */
-export async function inlineModule(file) {
-  return `export default ${JSON.stringify(await (file.endsWith('.css') ? compactStyles(file) : bundleForBrowser(file)))};`;
+export function inlineText(file) {
+  return file.endsWith('.css') ? compactStyles(file) : bundleForBrowser(file);
+}
+
+async function inlineModule(file) {
+  return `export default ${JSON.stringify(await inlineText(file))};`;
 }
 
 const filter = { id: /\?inline$/ };

@@ -133,7 +133,7 @@ describe('a dependency', () => {
 
   it.each(lockFiles)('of %s runs on the oldest supported Node', (file) => {
     const lock = JSON.parse(read(file)) as { packages: Record<string, { engines?: { node?: string }; optional?: boolean }> };
-    const newer = Object.entries(lock.packages).filter(([, { engines, optional }]) => optional !== true && !satisfies('20.19.0', engines?.node ?? '*'));
+    const newer = Object.entries(lock.packages).filter(([, { engines, optional }]) => optional !== true && !satisfies('26.0.0', engines?.node ?? '*'));
     expect(newer.map(([name]) => name)).toEqual([]);
   });
 

@@ -1,8 +1,9 @@
 /** Shows which recognisers a rule asked about one line, and what they answered. */
 import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import path from 'node:path';
 import { Command } from 'commander';
+import { load } from './hooks.mjs';
 import { callsOf, rowsOf, screenOf } from './print.ts';
 import { traceLine, type Line } from './trace.ts';
 
@@ -23,7 +24,7 @@ async function explain(directory: string, place: string, rule: string, options: 
   const root = path.resolve(directory);
   const line = readLine(root, place);
   const calls = traceLine(line);
-  register('./hooks.mjs', import.meta.url);
+  registerHooks({ load });
   const { analyse } = await import('../../src/engine/analyse.ts');
   const { files, judgements, warnings } = await analyse({ root, rules: [rule], contexts: ['server'] });
   for (const warning of warnings.filter((one) => one.path === line.path)) console.log(`Warning: ${warning.message}`);

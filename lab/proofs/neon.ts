@@ -43,7 +43,7 @@ export async function relayTo(port: number, ws: Others['ws']): Promise<object> {
   const relay = new ws.WebSocketServer({ host: '127.0.0.1', port: 0 });
   relay.on('connection', (socket: WebSocket) => {
     const upstream = connect(port, '127.0.0.1').on('error', () => undefined);
-    upstream.on('data', (data) => socket.send(data)).on('close', () => socket.close());
+    upstream.on('data', (data: Buffer) => socket.send(data)).on('close', () => socket.close());
     socket.on('message', (data) => upstream.write(data));
     socket.on('close', () => upstream.end());
   });

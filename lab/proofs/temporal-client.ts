@@ -1,4 +1,4 @@
-import { createServer } from 'node:http2';
+import { createServer, type IncomingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { proof, type Call } from '../harness/proof.ts';
 
@@ -14,7 +14,7 @@ const connect = ({ lib, port, options }: Pick<Call<Temporal, unknown>, 'lib' | '
 
 /** Says that it does not know the first question, which is enough to be connected, and nothing to any other. */
 async function greeting(): Promise<number> {
-  const server = createServer().on('stream', (stream, headers) => {
+  const server = createServer().on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
     stream.on('error', () => undefined).resume();
     if (headers[':path']?.endsWith('/GetSystemInfo') === true)
       stream.respond({ ':status': 200, 'content-type': 'application/grpc', 'grpc-status': '12' }, { endStream: true });

@@ -50,21 +50,13 @@ function allReceivers(modules: Modules): Receivers {
   let found = byModules.get(modules);
   if (found === undefined) {
     const all = modules.users.flatMap(receiversIn);
-    found = { names: groupBy(all, (name) => name.replace(/^_/, '').toLowerCase()), lastWords: groupBy(all, lastWord) };
+    found = {
+      names: Map.groupBy(all, ({ name }) => name.replace(/^_/, '').toLowerCase()),
+      lastWords: Map.groupBy(all, ({ name }) => lastWord(name)),
+    };
     byModules.set(modules, found);
   }
   return found;
-}
-
-function groupBy(receivers: readonly Receiver[], keyOf: (name: string) => string): ReadonlyMap<string, readonly Receiver[]> {
-  const groups = new Map<string, Receiver[]>();
-  for (const receiver of receivers) {
-    const key = keyOf(receiver.name);
-    const group = groups.get(key);
-    if (group) group.push(receiver);
-    else groups.set(key, [receiver]);
-  }
-  return groups;
 }
 
 function lastWord(name: string): string {

@@ -432,8 +432,8 @@ describe('the Markdown report, rendered with Mermaid', () => {
 
 it('loads the layout library for the HTML report only', () => {
   const directory = scratch({
-    'register.mjs': "import { register } from 'node:module'; register('./hooks.mjs', import.meta.url);",
-    'hooks.mjs': 'export const resolve = (name, context, next) => next(name.replace(/.*dagre.*/, "not-installed"), context);',
+    'register.mjs': `import { registerHooks } from 'node:module';
+      registerHooks({ resolve: (name, context, next) => next(name.replace(/.*dagre.*/, 'not-installed'), context) });`,
   });
   const env = { NODE_OPTIONS: `--import ${pathToFileURL(path.join(directory, 'register.mjs')).href}` };
   expect(runDist(['check', DEMO], { env }).stdout).toContain('no-early-ack');

@@ -6,7 +6,7 @@ import { startProgress } from '../../scripts/test-progress.mjs';
 import { scratch } from '../support/scratch.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
-const RUNNER = ['scripts', 'test/support', 'bench/strip-types.mjs', 'vitest.config.ts'];
+const RUNNER = ['scripts', 'test/support', 'vitest.config.ts'];
 
 function testFile(body: string): string {
   return `import { beforeAll, describe, expect, it } from 'vitest';\n${body}`;

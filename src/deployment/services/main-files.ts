@@ -40,19 +40,17 @@ export function mainFiles(projects: Projects, directory: string): MainFile[] {
 
 function scriptedFiles(projects: Projects, directory: string): MainFile[] {
   const { repository, code } = projects;
-  return (
-    manifestOf(repository, directory)
-      .get('scripts')
-      .entries.map(([name]) => name)
-      .filter((name) => PROCESS_NAME.test(name) && !isOneOff(name))
-      .sort((a, b) => rank(MAIN_SCRIPTS, a) - rank(MAIN_SCRIPTS, b))
-      .flatMap((name) => {
-        const run = scriptCode(repository, directory, name);
-        return run?.entry && run.directory === directory ? [{ ...run.entry, scripted: true }] : [];
-      })
-      // A library's `dev` script watches its index file.
-      .filter(({ path }) => !projects.isLibrary(directory) || !code.hasExports(path) || startsServer(projects, directory, path))
-  );
+  return manifestOf(repository, directory)
+    .get('scripts')
+    .entries.map(([name]) => name)
+    .filter((name) => PROCESS_NAME.test(name) && !isOneOff(name))
+    .sort((a, b) => rank(MAIN_SCRIPTS, a) - rank(MAIN_SCRIPTS, b))
+    .flatMap((name) => {
+      const run = scriptCode(repository, directory, name);
+      return run?.entry && run.directory === directory ? [{ ...run.entry, scripted: true }] : [];
+    })
+    // A library's `dev` script watches its index file.
+    .filter(({ path }) => !projects.isLibrary(directory) || !code.hasExports(path) || startsServer(projects, directory, path));
 }
 
 /** The file opens a port, or the package is meant to run and a file of its own that this one imports does. */

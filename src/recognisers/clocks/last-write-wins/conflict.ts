@@ -55,12 +55,10 @@ export function replacementRecords({ unit, incoming, stored }: Conflict): readon
 
 /** Whether the comparison controls more than `timeUpdate` and logging. If not, it tracks a maximum and drops no data. */
 export function controlsOtherEffects({ program, unit, controlled }: Conflict, timeUpdate: Node): boolean {
-  return (
-    controlled
-      .filter((node) => node !== timeUpdate)
-      // A call whose result is kept is assumed only to compute a value.
-      .some((node) => node.kind === 'write' || (node.kind === 'call' && !onlyMakesValue(node) && !isLog(program, unit, node)))
-  );
+  return controlled
+    .filter((node) => node !== timeUpdate)
+    // A call whose result is kept is assumed only to compute a value.
+    .some((node) => node.kind === 'write' || (node.kind === 'call' && !onlyMakesValue(node) && !isLog(program, unit, node)));
 }
 
 /** Whether the incoming time is from another process: it is named so (`msg.ts`, `remote.ts`), is given to a listener, or is parsed. */

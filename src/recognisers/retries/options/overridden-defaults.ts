@@ -48,14 +48,12 @@ export function allJobsRunOnce(program: Program, queue: OptionSite, handler: Fun
 }
 
 function hasRetriedJob(program: Program, queue: OptionSite): boolean {
-  return (
-    optionSitesInScope(program, queue.ref.unit)
-      // A call that adds a job inherits the options of its queue.
-      .filter(({ facts }) => facts.inherits !== undefined)
-      .flatMap((job) => [job, ...sitesPerCaller(program, job.ref)])
-      .filter((job) => mayBelongToQueue(job, queue))
-      .some((job) => countOptions(program, job).some((count) => count.is !== 'constant' || Number(count.value) > 1))
-  );
+  return optionSitesInScope(program, queue.ref.unit)
+    // A call that adds a job inherits the options of its queue.
+    .filter(({ facts }) => facts.inherits !== undefined)
+    .flatMap((job) => [job, ...sitesPerCaller(program, job.ref)])
+    .filter((job) => mayBelongToQueue(job, queue))
+    .some((job) => countOptions(program, job).some((count) => count.is !== 'constant' || Number(count.value) > 1));
 }
 
 function countOptions(program: Program, { facts, options }: OptionSite): readonly Abstract[] {
