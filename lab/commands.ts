@@ -179,7 +179,7 @@ function createProgram(finish: (exitCode: number) => void): Command {
   program
     .command('systems')
     .description("compare the installed package's outputs across runtimes, before a release")
-    .argument('[runtime...]', 'windows, node-26, bun-1.3, bun-1.5 or deno-2.9')
+    .argument('[runtime...]', 'windows, bun-1.3, bun-1.5 or deno-2.9')
     .option('--tarball <file>', 'install this package instead of building and packing the checkout')
     .action(async (names: string[], { tarball }: { tarball?: string }) => {
       const { main } = await import('./systems/run.ts');

@@ -15,7 +15,6 @@ export interface Runtime {
 /** By name. Each takes the temporary directory of the run. */
 export const RUNTIMES = new Map<string, (scratch: string) => Runtime | Promise<Runtime>>([
   ['windows', windowsNode],
-  ['node-26', (scratch) => ({ executable: path.join(condaNode('26.10.0', 'linux-64', scratch), 'bin/node') })],
   ['bun-1.3', () => fromNpm('@oven/bun-linux-x64', '1.3.14', 'bin/bun')],
   ['bun-1.5', () => fromNpm('@oven/bun-linux-x64', '1.5.0', 'bin/bun')],
   ['deno-2.9', () => fromNpm('@deno/linux-x64-glibc', '2.9.6', 'deno', ['run', '-A'])],
@@ -27,18 +26,11 @@ async function fromNpm(name: string, version: string, file: string, flags: reado
   return { executable: path.join(folder, 'node_modules', name, file), flags };
 }
 
-function condaNode(version: string, platform: 'linux-64' | 'win-64', scratch: string): string {
-  const folder = folderOf(`systems-node-${platform}`, version);
+function condaNodeForWindows(version: string, scratch: string): string {
+  const folder = folderOf('systems-node-win-64', version);
   const stamp = path.join(folder, 'complete');
   if (existsSync(stamp)) return folder;
-  const source = [
-    '--override-channels',
-    '--channel',
-    'conda-forge',
-    '--platform',
-    platform,
-    ...(platform === 'win-64' ? ['--no-deps'] : []),
-  ];
+  const source = ['--override-channels', '--channel', 'conda-forge', '--platform', 'win-64', '--no-deps'];
   execute('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, ...source, `nodejs=${version}`], scratch);
   writeFileSync(stamp, '');
   return folder;
@@ -54,5 +46,5 @@ function windowsNode(scratch: string): Runtime {
   execute('wine', ['wineboot', '--init'], scratch, env);
   execute('wine', ['winecfg', '-v', 'win10'], scratch, env);
   // Node 24 aborts at start under Wine 8.
-  return { executable: path.join(condaNode('22.22.2', 'win-64', scratch), 'node.exe'), launcher: { program: 'wine', env } };
+  return { executable: path.join(condaNodeForWindows('22.22.2', scratch), 'node.exe'), launcher: { program: 'wine', env } };
 }
