@@ -1,7 +1,8 @@
 import type { LibraryFacts } from '../schema.ts';
 import { signalled, withSignal } from '../shared/speakeasy.ts';
 
-const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1] } as const;
+// The portal's methods take credentials before the request.
+const call = { is: 'remote-call', effect: 'by-name', judged: 'client', options: [1, 2] } as const;
 const withoutRequest = withSignal({ ...call, options: [0] });
 
 export default {
