@@ -1,6 +1,6 @@
 /** Recognises repeated operations that put no load on a remote service: file access, child processes and interactive prompts. */
 import { fileSystemModules, processPackages, promptPackages, readlineModules } from '../../../catalog/index.ts';
-import { callersOf, isFileLocal, someCall } from '../../../link/callgraph/index.ts';
+import { callersOf, isFileLocal, someCall, unitsCalling } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { CALLBACK_PARAMETER } from '../../../link/heuristics/index.ts';
 import {
@@ -16,7 +16,8 @@ import {
 import { limits } from '../../../link/query/index.ts';
 import { absent, argument, callees, possibleValuesOf, previousCallInChain, unknown } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, FunctionValue, ParameterValue, Program } from '../../../link/values/index.ts';
-import { connectsOnlyToLoopback, isFromLocalPackage, parametersRunAt, reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
+import { connectsOnlyToLoopback, hasUnresolvedCallee, isFromLocalPackage, parametersRunAt } from '../../../models/calls/index.ts';
+import { reachOfCall, reachOfFunction } from '../../../models/calls/index.ts';
 
 /** Whether each task is local. A parameter stands for what its callers pass: `task` in `withRetry(task)`. */
 export function areLocalTasks(program: Program, tasks: readonly Abstract[]): boolean {
@@ -25,7 +26,9 @@ export function areLocalTasks(program: Program, tasks: readonly Abstract[]): boo
     next: (task) => (task.is === 'parameter' ? passedByCallers(program, task) : []),
   });
   const passed = visited.filter(({ is }) => is !== 'parameter' && is !== 'undefined');
-  return passed.length > 0 && passed.every((task) => task.is === 'function' && isLocalOperation(program, task));
+  return (
+    passed.length > 0 && passed.every((task) => task.is === 'function' && isLocalOperation(program, task) && !hidesWork(program, task))
+  );
 }
 
 /** Whether a helper's loop or recursion repeats only local tasks of its callers: `withRetry(() => rename(from, to))`. */
@@ -38,8 +41,13 @@ export function repeatsLocalTasks(program: Program, unit: FileUnit, retried: rea
 
 function passedByCallers(program: Program, { unit, function: id, index, path }: ParameterValue): readonly Abstract[] {
   const callers = callersOf(program, { unit, function: id });
-  const isPassedOn = usesOfValue(unit, unit.function(id)?.value).some(({ as }) => as === 'argument');
-  const areAllKnown = callers.length > 0 && !isPassedOn && (program.files !== undefined || isFileLocal(unit, id));
+  const { value: helper, name = '' } = unit.function(id) ?? {};
+  const isPassedOn = usesOfValue(unit, helper).some(({ as }) => as === 'argument');
+  // `this.injected.withRetry(task)` may be a caller too.
+  const hasNamesake = (other: FileUnit): boolean =>
+    other.index.callsNamed.get(name)?.some((call) => hasUnresolvedCallee(program, { unit: other, call })) === true;
+  const seesAll = isFileLocal(unit, id) || (program.files !== undefined && !unitsCalling(program, unit, name).some(hasNamesake));
+  const areAllKnown = callers.length > 0 && !isPassedOn && seesAll;
   if (!areAllKnown || path.length > limits.summaries.callbackMembers) return [unknown('a task of an unknown caller')];
   return callers.flatMap((caller) =>
     possibleValuesOf(path.reduce((value, name) => program.property(value, name), argument(program, caller, index) ?? absent)),
@@ -47,14 +55,32 @@ function passedByCallers(program: Program, { unit, function: id, index, path }: 
 }
 
 /** Whether the function makes only local calls, or starts a child process and makes no call that is known to be remote. */
-function isLocalOperation(program: Program, fn: FunctionValue): boolean {
+export function isLocalOperation(program: Program, fn: FunctionValue): boolean {
   const reach = reachOfFunction(program, fn).locality;
-  // `method.apply(client, args)` may run anything, unlike `Object.prototype.toString.call(value)`.
-  const forwardsCall = bodyCalls(fn).some(
-    ({ unit, call }) => ['apply', 'call'].includes(unit.methodName(call)) && unit.value(rootOf(unit.facts, call.callee))?.kind !== 'global',
-  );
-  if (reach === 'remote' || forwardsCall) return false;
+  if (reach === 'remote') return false;
   return bodyCalls(fn).some((ref) => startsProcess(program, ref)) || (completesLocally(program, fn) ?? reach === 'local');
+}
+
+/** `method.apply(client, args)` and an unresolved call beside a child process may run anything, and `stream.on('finish', resolve)` wait for it. */
+function hidesWork(program: Program, fn: FunctionValue): boolean {
+  const calls = bodyCalls(fn);
+  const others = calls.filter((ref) => !startsProcess(program, ref));
+  const forwards = ({ unit, call }: CallRef): boolean =>
+    ['apply', 'call'].includes(unit.methodName(call)) && unit.value(rootOf(unit.facts, call.callee))?.kind !== 'global';
+  const handsOnResolve = ({ unit, call }: CallRef): boolean => {
+    const executor = call.construct && unit.callName(call) === 'Promise' ? unit.argument(call, 0) : undefined;
+    const resolve = executor?.kind === 'function' ? unit.function(executor.function)?.parameters[0]?.value : undefined;
+    return usesOfValue(unit, resolve).some((use) => use.as === 'argument' && !isLocalCall(program, unit, use.call));
+  };
+  return (
+    calls.some(forwards) ||
+    (others.length < calls.length && others.some((ref) => reachOfCall(program, ref).locality !== 'local')) ||
+    someCall(program, fn, { matches: handsOnResolve }) !== 'no'
+  );
+}
+
+function isLocalCall(program: Program, unit: FileUnit, call: CallEvent | undefined): boolean {
+  return call !== undefined && (unit.callName(call) === 'setTimeout' || callees(program, { unit, call }).every(isFromLocalPackage));
 }
 
 /** `(done) => done(null, cache.get(id))` is local, and `(done) => { client.get(id, done); }` is not. Undefined without such a callback. */
@@ -63,13 +89,10 @@ function completesLocally(program: Program, { unit, function: id }: FunctionValu
   const uses = usesOfValue(unit, done?.value);
   const isCallback = uses.some(({ as }) => as === 'callee') || CALLBACK_PARAMETER.test(done?.name ?? '');
   if (!isCallback) return undefined;
-  const isLocalCall = (call: CallEvent | undefined): boolean =>
-    call !== undefined &&
-    callees(program, { unit, call }).every((callee) => isFromLocalPackage(callee) || unit.callName(call) === 'setTimeout');
   return callsWithin(unit, id).every((call) => {
-    if (call.callee === done?.value) return call.function === id || isLocalCall(unit.passedTo(call.function)?.call);
+    if (call.callee === done?.value) return call.function === id || isLocalCall(program, unit, unit.passedTo(call.function)?.call);
     const passesCallback = call.arguments.some(({ value }) => value === done?.value);
-    return passesCallback ? isLocalCall(call) : reachOfCall(program, { unit, call }).locality === 'local';
+    return passesCallback ? isLocalCall(program, unit, call) : reachOfCall(program, { unit, call }).locality === 'local';
   });
 }
 

@@ -1,7 +1,7 @@
 /** Which uses of a retry library do not retry a failed remote call? They produce no site. */
 import { functionBody, type Block, type FileUnit } from '../../../link/ir/index.ts';
-import { argument, optionAt, truthAssumingDefaults, type Program } from '../../../link/values/index.ts';
-import { areLocalTasks } from '../attempts/local-operations.ts';
+import { argument, optionAt, truthAssumingDefaults, type Abstract, type Program } from '../../../link/values/index.ts';
+import { areLocalTasks, isLocalOperation } from '../attempts/local-operations.ts';
 import { hasPollIntervalOption } from '../conditions/names.ts';
 import { possibleArguments } from '../effects/call-inputs.ts';
 import { equalsConstant } from './config.ts';
@@ -29,10 +29,9 @@ export function isExemptOptionSite(program: Program, site: OptionSite): boolean 
 function retriesOnlyLocalCalls(program: Program, site: OptionSite): boolean {
   const { operation } = site.callee;
   const position = operation.is === 'retry' ? operation.runs : undefined;
-  return areLocalTasks(
-    program,
-    typeof position === 'number' ? possibleArguments(program, site.ref, position) : retriedCallbacks(program, site),
-  );
+  const tasks = typeof position === 'number' ? possibleArguments(program, site.ref, position) : retriedCallbacks(program, site);
+  const isLocal = (task: Abstract): boolean => task.is === 'function' && isLocalOperation(program, task);
+  return (tasks.length > 0 && tasks.every(isLocal)) || areLocalTasks(program, tasks);
 }
 
 function retriesOnlyPolls(program: Program, site: OptionSite): boolean {
