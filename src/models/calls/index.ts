@@ -22,6 +22,7 @@ export {
   isAwaitedLater,
   isAwaitedWithin,
   isDetachedWithCatch,
+  endOfWait,
   isFinishedBefore,
   isFireAndForget,
   isInBackground,

@@ -3,7 +3,7 @@ import { search } from '../../../link/dataflow/index.ts';
 import { RETRY_HELPER_NAME } from '../../../link/heuristics/index.ts';
 import { cannotFollow, contains, enclosing, groupBy, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { libraryCalleeOf, type CallRef, type Program } from '../../../link/values/index.ts';
-import { arrayCallbackOf, callsRunNow } from '../../../models/calls/index.ts';
+import { arrayCallbackOf, callsRunNow, endOfWait } from '../../../models/calls/index.ts';
 import { sideEffectsOfCalls } from '../../../models/side-effects/index.ts';
 import { hazardAt, type Hazard } from '../model/hazard.ts';
 import { usesOfFunction } from './function-uses.ts';
@@ -41,10 +41,9 @@ function runsAgain(program: Program, { unit, id }: Link): boolean {
 function callsBefore({ unit, call }: CallRef): readonly CallRef[] {
   const loop = enclosing(unit, call).find(({ region }) => region.kind === 'loop')?.region;
   const rounds = loop?.span ?? (arrayCallbackOf(unit, call) && call.span);
-  const [, end] = call.laterAwait ?? call.span;
   const mayBeEarlier = (other: CallEvent): boolean => {
     if (rounds !== undefined && contains(rounds, other.span)) return true;
-    if (other === call || other.span[1] > end) return false;
+    if (other === call || other.span[1] > endOfWait(call)) return false;
     // The callback that leads to the remote call is a link of its own.
     return other.function === call.function ? !cannotFollow(unit, other, call) : !contains([call.calleeSpan[1], call.span[1]], other.span);
   };
