@@ -1,5 +1,5 @@
 /** The example files, and the packages that they run with. */
-import { cpSync } from 'node:fs';
+import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { folderOf, installInto } from '../harness/install.ts';
 
@@ -12,4 +12,5 @@ export const INSTALLED = folderOf('coordination', 'pinned');
 export async function installExamples(): Promise<void> {
   await installInto(INSTALLED, PINNED);
   cpSync(EXAMPLES, INSTALLED, { recursive: true });
+  for (const name of readdirSync(EXAMPLES)) writeFileSync(path.join(INSTALLED, name, 'package.json'), '{ "type": "module" }');
 }

@@ -1,5 +1,5 @@
 import { Command as Program } from 'commander';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseValidAnswers, storedEntries } from '../../src/answers/index.ts';
 import { InputError } from '../../src/base/input-error.ts';

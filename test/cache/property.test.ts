@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { layOut } from '../support/lay-out.ts';
 import { apply, changes as codeChanges, START, type Change } from '../support/repository-changes.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../src/index.ts';
 import { toMarkdown } from '../../src/report/index.ts';

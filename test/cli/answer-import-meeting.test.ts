@@ -1,6 +1,6 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listedOn, type Review } from '../../checklist/index.ts';
 import { readListed } from '../../checklist/page/listed.ts';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { seenTokens } from '../../src/api/seen-tokens.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { seenTokens } from '../../src/api/seen-tokens.ts';

@@ -38,12 +38,13 @@ describe('symbolic-link cycles', () => {
 });
 
 it('--quiet prints the warnings that fail the run, and no others', async () => {
-  const files = { 'src/a.ts': 'const = ;' };
+  const files = { 'src/a.ts': 'export const a = <%= value %>;', 'src/b.ts': 'export const b = 1;' };
   const failure = { code: 2, stderr: expect.stringContaining('src/a.ts:1') as unknown };
   expect(await fallacies(repository(files), 'check', '--quiet')).toMatchObject({ code: 0, stderr: '' });
   expect(await fallacies(repository(files), 'check', '--quiet', '--strict-input')).toMatchObject(failure);
   const strict = repository({ ...files, 'fallacies.config.json': '{ "strictInput": true }' });
   expect(await fallacies(strict, 'check', '--quiet')).toMatchObject(failure);
+  expect(await fallacies(repository({ ...files, 'src/a.ts': 'const = ;' }), 'check', '--quiet')).toMatchObject(failure);
 });
 
 describe('a manifest that check reads', () => {
@@ -107,7 +108,7 @@ describe('CI log commands in file names', () => {
     expect(await reported(cwd)).toEqual(names.map((name) => `${name}:1`));
     const { stdout } = await fallacies(cwd, 'check', '--format', 'github');
     expect(stdout.match(/^::\w+ file=/gm)).toHaveLength(3);
-    expect(stdout).not.toContain('##');
+    expect(stdout).not.toMatch(/##(?:vso)?\[/);
   });
 });
 

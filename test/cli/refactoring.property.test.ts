@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Linter } from 'eslint';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import plugin from '../../src/eslint/index.ts';
 import { commitAll, git, write } from '../support/git-repository.ts';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { earlierLines } from '../../src/cli/check/changed-lines.ts';
 import { commitAll, fetching, git, SUPPRESSED, write } from '../support/git-repository.ts';

@@ -74,13 +74,13 @@ export function edit(root: string, file: string, from: string, to: string): void
   writeFileSync(path.join(root, file), readFileSync(path.join(root, file), 'utf8').replace(from, to));
 }
 
-/** What identifies the findings, hotspots and recorded risks of a report. A repeated mail was high up to 0.11.0. */
+/** What identifies the findings, hotspots and recorded risks of a report. A repeated mail was high up to 0.11.0, and a nested retry up to 0.17.0. */
 export function identities({ findings, hotspots = [], reviewerRisks = [] }: CheckReport): Set<object> {
   const compared = findings.filter(({ rule }) => rule !== LISTENER_RULE);
   return new Set([
     ...compared.map(({ rule, messageId, location, fingerprint, severity, suppression, message }) => {
       const isRepeatedMail = ['require-idempotency-key', 'no-cron-on-every-replica'].includes(rule) && message.includes('sendMail');
-      return { rule, messageId, location, fingerprint, suppression, ...(!isRepeatedMail && { severity }) };
+      return { rule, messageId, location, fingerprint, suppression, ...(!isRepeatedMail && rule !== 'no-nested-retry' && { severity }) };
     }),
     ...hotspots.map(({ rule, location, fingerprint, status }) => ({ rule, location, fingerprint, status })),
     ...reviewerRisks.map(({ id, fingerprint, places }) => ({ id, fingerprint, places })),
@@ -133,9 +133,10 @@ export function expectEntriesOf(released: Review, today: Review): void {
     ...(risk.origin === 'hotspot' && { reason: expect.stringContaining(risk.reason.split('? ').at(-1)) as string }),
   }));
   // It also chooses, words and rates the finding that a triage entry points to. The duplicate write is a mail, which was high up to 0.11.0.
-  const rated = released.triage?.map((entry) =>
-    entry.id === 'duplicate-write' ? { ...entry, target: { ...entry.target, severity: 'medium', at: undefined } } : entry,
-  );
+  const rated = released.triage?.map((entry) => {
+    if (entry.id === 'duplicate-write') return { ...entry, target: { ...entry.target, severity: 'medium', at: undefined } };
+    return entry.id === 'retry-amplification' ? { ...entry, target: { ...entry.target, severity: 'low' } } : entry;
+  });
   const triage: unknown = JSON.parse(JSON.stringify(rated, (key, value: unknown) => (key === 'what' ? undefined : value)));
   // And it words the fix of its own risks.
   const actions = released.actions?.map((action) => (action.kind === 'risk' ? { ...action, fix: expect.any(String) as string } : action));

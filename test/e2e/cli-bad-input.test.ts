@@ -41,7 +41,7 @@ describe('bad input ends in a clear message, with the rest of the work done', ()
     const root = scratch({
       ...good,
       'src/line.ts': `export const x = "${'y'.repeat(10_000_000)}";`,
-      'src/deep.ts': `export const x = ${'['.repeat(20_000)}${']'.repeat(20_000)};`,
+      'src/deep.ts': `export const x = ${'[\n'.repeat(20_000)}${']\n'.repeat(20_000)};`,
     });
     const { code, stdout, stderr } = runDist(['check'], { cwd: root });
     expect([code, stdout]).toEqual([2, expect.stringMatching(/src\/good\.ts[^]*require-timeout/)]);

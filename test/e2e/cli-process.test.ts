@@ -71,8 +71,8 @@ describe('the built command', () => {
 
   it('says that there is nothing in an empty repository', () => {
     expect(runDist(['check'], { cwd: scratch({ '.git/': '' }) })).toMatchObject({
-      code: 0,
-      stdout: 'no source files\nPassed: no file was judged, so nothing could fail the run.\n',
+      code: 2,
+      stdout: expect.stringContaining('no source files\nIncomplete: no file was judged.\n') as string,
       stderr: expect.stringMatching(/^warning: no file was judged: .*\n$/) as string,
     });
   });

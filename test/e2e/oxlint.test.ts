@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { analyse as Analyse } from '../../src/engine/analyse.ts';
+import { briefOf, messageFor } from '../../src/eslint/brief.ts';
 import type Plugin from '../../src/eslint/index.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -52,10 +53,10 @@ describe('oxlint', () => {
     const { findings } = await analyse({ root: demo, contexts: ['server'], preset: 'recommended' });
     const expected = findings
       .filter(({ suppression }) => suppression === undefined)
-      .map(
-        ({ location: { path: file, start }, rule, what, fix, notes = [] }) =>
-          `${file}:${start.line}:${start.column} fallacies(${rule}): ${[what, fix, ...notes].join(' ')}`,
-      );
+      .map((finding) => {
+        const { path: file, start } = finding.location;
+        return `${file}:${start.line}:${start.column} fallacies(${finding.rule}): ${messageFor(briefOf(finding))}`;
+      });
     expect(expected.length).toBeGreaterThan(5);
     expect(await lint(demo, { 'fallacies/project': true })).toEqual(expected.sort());
   });

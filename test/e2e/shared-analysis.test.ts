@@ -9,7 +9,19 @@ import { scratch } from '../support/scratch.ts';
 
 const FILES = { '.git/': '', 'package.json': '{}', 'src/load.js': "export const load = () => fetch('https://billing.acme.dev/due');\n" };
 const WAITING = 'which is running the same analysis';
-const ENGINE = 'chunks/analyse-';
+const ANALYSING = 'loads the engine';
+
+/** Node's own debug output would be cut off by the exit. */
+const WATCH = `
+import { writeSync } from 'node:fs';
+import { registerHooks } from 'node:module';
+registerHooks({
+  load(url, context, next) {
+    if (url.includes('/chunks/workspace-')) writeSync(2, '${ANALYSING}\\n');
+    return next(url, context);
+  },
+});
+`;
 
 /** Blocks the event loop like a long analysis, just before a result is stored and for as long as the gate file exists. */
 const PAUSE = `
@@ -29,9 +41,9 @@ syncBuiltinESMExports();
 const until = (expectation: () => void) => vi.waitFor(expectation, { timeout: 100_000 });
 
 function start(cwd: string, cache: string, command: string, env = {}) {
-  const child = spawn(process.execPath, [cliFile, ...command.split(' ')], {
+  const child = spawn(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(WATCH)}`, cliFile, ...command.split(' ')], {
     cwd,
-    env: { ...process.env, FALLACIES_CACHE_LOCATION: cache, NODE_DEBUG: 'esm', ...env },
+    env: { ...process.env, FALLACIES_CACHE_LOCATION: cache, ...env },
   });
   onTestFinished(() => void child.kill('SIGKILL'));
   const output = { stdout: '', stderr: '' };
@@ -41,7 +53,7 @@ function start(cwd: string, cache: string, command: string, env = {}) {
     code: child.exitCode,
     stdout: output.stdout,
     waited: output.stderr.includes(WAITING),
-    analysed: output.stderr.includes(ENGINE),
+    analysed: output.stderr.includes(ANALYSING),
   }));
   return {
     child,
@@ -54,7 +66,7 @@ async function pausedRun(command: string) {
   const [cwd, cache, tools] = [scratch(FILES), scratch(), scratch({ gate: '', 'pause.mjs': PAUSE })];
   const gate = path.join(tools, 'gate');
   const preload = pathToFileURL(path.join(tools, 'pause.mjs')).href;
-  const holder = start(cwd, cache, command, { GATE: gate, NODE_DEBUG: '', NODE_OPTIONS: `--import ${preload}` });
+  const holder = start(cwd, cache, command, { GATE: gate, NODE_OPTIONS: `--import ${preload}` });
   await holder.says('paused');
   const folder = path.join(cache, 'fallacies-results');
   const lock = path.join(folder, readdirSync(folder).find((name) => name.endsWith('.lock')) ?? '');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { spansAround } from '../../src/extract/spans-around.ts';
 import { TextIndex } from '../../src/reachability/text-index.ts';

@@ -1,7 +1,7 @@
 /** A workspace that keeps its program must judge every file as a fresh run does, whatever was edited. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { Workspace } from '../../src/engine/index.ts';
 import type { Analysis } from '../../src/index.ts';

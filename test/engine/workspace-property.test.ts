@@ -1,6 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyse, InputError, openWorkspace, type Analysis } from '../../src/index.ts';
 import { layOut } from '../support/lay-out.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import path from 'node:path';
 import { Linter } from 'eslint';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HEADLINE_RULES } from '../../src/base/headline-rules.ts';
 import plugin from '../../src/eslint/index.ts';

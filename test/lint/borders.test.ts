@@ -7,7 +7,7 @@ import config from '../../.dependency-cruiser.js';
 import { installProgram } from '../../scripts/programs.mjs';
 
 const root = path.resolve(import.meta.dirname, '../..');
-const depcruise = path.join(await installProgram('dependency-cruiser'), 'bin/dependency-cruise.mjs');
+const depcruise = path.join(await installProgram('dependency-cruiser'), 'bin/dependency-cruiser.mjs');
 
 /** A file that crosses each border, and one beside it that may import what it does. */
 const crossings: Record<string, { readonly from: string; readonly code: string; readonly may?: readonly [from: string, code: string] }> = {

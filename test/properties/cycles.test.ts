@@ -1,6 +1,6 @@
 /** Recursion, import cycles and many callers cause no internal fault and exhaust no budget. One program counts as 100 PROPERTY_RUNS. */
 import vm from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
 import { buildReview } from '../../src/api/index.ts';

@@ -1,5 +1,5 @@
 /** Puts recursion, import cycles and many callers into the programs of the rewrite matrix. They are analysed, never run. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { cells, filesOf, type Cell } from '../../bench/rewrites/matrix/cells.ts';
 import type { Indirection, Step } from '../../bench/rewrites/matrix/indirections.ts';
 

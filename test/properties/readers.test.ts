@@ -1,7 +1,7 @@
 /** Mutated input never crashes or hangs a reader. PROPERTY_RUNS is the number of inputs, over all kinds. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseRendered, readDeployment } from '../../src/deployment/index.ts';
 import { createFileHost, parseData, parseDocuments, type DiskHost } from '../../src/discover/index.ts';

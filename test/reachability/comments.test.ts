@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
 import { scratch } from '../support/scratch.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Drawing, EmbeddedFile } from '../../src/report/review/html/code/spans.ts';
 import { codeView, type CodeView } from '../../src/report/review/html/code/view.ts';

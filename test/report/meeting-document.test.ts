@@ -1,5 +1,5 @@
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { toChecklist, type Review } from '../../src/index.ts';

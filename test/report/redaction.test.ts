@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import jsTokens from 'js-tokens';
 import { describe, expect, it } from 'vitest';
 import { shownLines } from '../../src/cli/review/shown-lines.ts';

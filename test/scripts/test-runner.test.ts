@@ -90,6 +90,7 @@ it('bundles the sources again after an edit that keeps size and time, and shows 
     'rules/limit.ts': source(5),
     'src/sizes.ts': "export * from '../rules/limit.ts';",
     'checklist/': '',
+    'schema/': '',
     'test/rows.test.ts': testFile(`import { check } from '../src/sizes.ts';
       it('checks', () => check(3));
       it('loads no second copy', () => expect(import('../rules/' + 'limit.ts')).rejects.toThrow('computed name'));`),

@@ -1,5 +1,5 @@
 /** Programs whose variables or fields are written from each other in a ring. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Ways to make the next value of a member from another member. */
 const WRITES = {

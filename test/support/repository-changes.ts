@@ -1,7 +1,7 @@
 /** A small repository and random changes to it, for property tests. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { write } from './git-repository.ts';
 
 const FETCH = "fetch('https://billing.acme.dev/due')";

@@ -1,5 +1,5 @@
 /** Retries and locks with several writes, each in a file of its own, before and after an edit. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const CHARGE = "await stripe.charges.create({ amount: 900, currency: 'eur', customer: guest });";
 const WRITES = [

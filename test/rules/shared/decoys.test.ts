@@ -59,7 +59,7 @@ it('does not credit a payment with the status that an earlier step of the job se
 
 it("gives the payment's cure for a retry within a job", async () => {
   const { findings } = await judgedBy(KEYS, job({ pay: `retry(() => ${TRANSFER}, { retries: 3 })` }));
-  expect(findings).toMatchObject([{ messageId: 'none', fix: expect.stringContaining('If it recurs, name its stored period') as unknown }]);
+  expect(findings).toMatchObject([{ messageId: 'none', fix: expect.stringContaining('also for each period if it recurs') as unknown }]);
 });
 
 const migration = (up: string, down: string) => `export class Change {
