@@ -163,7 +163,7 @@ describe('any edits of any layout', () => {
     ]);
   }
 
-  it('read back as given, and keep the comments and line endings', () => {
+  it('read back as given, and keep the comments and line endings', async () => {
     const property = fc.property(fc.constantFrom(...LAYOUTS), fc.constantFrom('\n', '\r\n', '\r'), steps, (layout, ending, chosen) => {
       let source = `# keep 0\n${layout}`.replaceAll('\n', ending);
       for (const [{ section, id, values }, wanted, by, cites] of chosen) {
@@ -177,7 +177,7 @@ describe('any edits of any layout', () => {
       expect(source.match(/# keep [1-9]/g)).toEqual(layout.match(/# keep [1-9]/g));
       expect(source.replaceAll(ending, '')).not.toMatch(/[\r\n]/);
     });
-    fc.assert(property, {
+    await fc.assert(property, {
       numRuns: Number(process.env.PROPERTY_RUNS ?? 100),
       seed: Number(process.env.PROPERTY_SEED ?? 1),
     });

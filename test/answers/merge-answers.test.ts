@@ -100,7 +100,7 @@ describe('a line whose value does not change', () => {
           .replace(/- (at: .*(?:\n {8}.*)*)/g, (_, keys: string) => `{${keys.replace(/\n */g, ',  ')}},`)
           .replace(/places:([^]*)/, 'places: [$1    ]\n'),
     ],
-  ])('stays byte for byte in an entry with %s', (_, layout) => {
+  ])('stays byte for byte in an entry with %s', async (_, layout) => {
     const property = fc.property(revisions, ([first = {}, ...later]) => {
       let text = layout(edited('version: 1\n', [risk('x', first)]));
       for (const values of later) {
@@ -110,12 +110,12 @@ describe('a line whose value does not change', () => {
         expect(edited(text, [risk('x', values)])).toBe(text);
       }
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });
 
 describe('keeping both sides of a merge', () => {
-  it.each([...NAMES.map((name) => [name]), NAMES].map((names) => ({ names })))('gives the entries of both in $names', ({ names }) => {
+  it.each([...NAMES.map((name) => [name]), NAMES].map((names) => ({ names })))('gives the entries of both in $names', async ({ names }) => {
     const root = shop();
     const entry = fc.record({ section: fc.constantFrom(...names), places: fc.nat(3), proposed: fc.boolean() });
     const order = fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6, 7, 8, 9], { minLength: 10 });
@@ -134,7 +134,7 @@ describe('keeping both sides of a merge', () => {
         expect(kept).toEqual([]);
       }
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
   it('gives a file that can be edited, after a conflict between branches', () => {
@@ -159,14 +159,14 @@ describe('keeping both sides of a merge', () => {
     expect(entries(edited(merged, later))).toEqual(entries(edited(base, later)));
   });
 
-  it('gives both new entries after each was edited on its branch', () => {
+  it('gives both new entries after each was edited on its branch', async () => {
     const root = shop();
     const base = edited('', [draft('risks', 0)]);
     const property = fc.property(revisions, (steps) => {
       const [ours = '', theirs = ''] = ['x', 'y'].map((id) => steps.reduce((text, values) => edited(text, [risk(id, values)]), base));
       expect(entries(keepBoth(merge(root, { base, ours, theirs })))).toEqual({ ...entries(ours), ...entries(theirs) });
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
   it('names both lines where both sides changed one key', () => {

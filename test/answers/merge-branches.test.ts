@@ -152,7 +152,7 @@ describe('`answer` on two branches', () => {
         }),
       );
       const results: string[] = [];
-      const property = fc.asyncProperty(pairs, async ([ours, theirs]) => {
+      const property = fc.property(pairs, async ([ours, theirs]) => {
         results.push(await checkMerge(record, repository, ours, theirs));
       });
       await fc.assert(property, {

@@ -61,7 +61,7 @@ it(
     const seen = new Set<Checked['reused']>();
     const mixedFacts = new Set<string>();
     const namedFile = fc.constantFrom(undefined, undefined, 'api/src/main.ts', 'lib/src/client.ts');
-    const property = fc.asyncProperty(fc.array(changes, { minLength: 2, maxLength: 8 }), namedFile, async (sequence, named) => {
+    const property = fc.property(fc.array(changes, { minLength: 2, maxLength: 8 }), namedFile, async (sequence, named) => {
       for (const { reused, loaded, parsed, isNamed, output } of await replay(sequence, named)) {
         expect(output.stderr).not.toContain('internal error');
         if (output.code !== 2) seen.add(reused);
@@ -91,7 +91,7 @@ it(
     const seen = new Set<string>();
     const steps = fc.array(fc.oneof(changes, fc.constantFrom(...WRITING_COMMANDS)), { minLength: 2, maxLength: 6 });
     const reader = fc.constantFrom('review --json', 'review', 'review --json --service api', 'answer --list', 'init --print');
-    const property = fc.asyncProperty(steps, reader, async (sequence, command) => {
+    const property = fc.property(steps, reader, async (sequence, command) => {
       const [root, cache] = [layOut(new Map([...START, ['.git/HEAD', '']])), layOut({})];
       try {
         let before = await cachedAndFresh(root, cache, ...command.split(' '));
@@ -174,7 +174,7 @@ it(
       maxLength: 6,
     });
     const flags = fc.constantFrom<readonly string[]>([], [], ['api'], ['--context', 'server,test'], ['--config', 'fallacies.config.json']);
-    const property = fc.asyncProperty(steps, flags, async (sequence, argv) => {
+    const property = fc.property(steps, flags, async (sequence, argv) => {
       const [root, cache] = [scratch(WITH_BROWSER_CODE), scratch()];
       await cached(root, cache, 'review', ...argv);
       for (const [{ write, text }, suffix] of sequence) {

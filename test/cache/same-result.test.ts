@@ -35,11 +35,12 @@ it.each(REPOSITORIES)(
   async (fixture) => {
     const [root, cache] = [scratch({ '.git/': '', ...BORDERLINE }), scratch()];
     cpSync(path.join(FIXTURES, fixture), root, { recursive: true });
-    for (const command of ['check', 'review']) {
-      const first = await cached(root, cache, command, '--json');
-      expect(first.code, first.stderr).toBeLessThan(2);
+    // One fixture has only manifests, and so nothing to judge.
+    for (const [command, ...flags] of [['check', '--fail-on', 'never'], ['review']]) {
+      const first = await cached(root, cache, command, '--json', ...flags);
+      expect(first.code, first.stderr).toBe(0);
       write(root, `notes/${command}.md`, '# Notes');
-      expect(await cachedAndFresh(root, cache, command, '--json')).toEqual({ ...first, isCached: true });
+      expect(await cachedAndFresh(root, cache, command, '--json', ...flags)).toEqual({ ...first, isCached: true });
     }
   },
   180_000,

@@ -14,9 +14,9 @@ it('gives entries without a number the lowest free ones, by severity, stakes and
   expect(Object.fromEntries(numbers)).toEqual({ money: 1, stated: 2, z: 3, R4: 4, a: 5, low: 6 });
 });
 
-it('gives any entries distinct numbers, and keeps each number that only one of them states', () => {
+it('gives any entries distinct numbers, and keeps each number that only one of them states', async () => {
   const entry = fc.record({ number: fc.integer({ min: 1, max: 6 }), severity: fc.constantFrom(...severities) }, { requiredKeys: [] });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry), (generated) => {
       const entries = generated.map((one, index) => ({ ...one, id: `entry-${index}` }));
       const numbers = numbersOf(entries);

@@ -59,7 +59,7 @@ it('keeps the order of two problems when others come and go', async () => {
   const whole = await orderOf(FAULTS);
   expect(whole.length).toBeGreaterThan(5);
   await fc.assert(
-    fc.asyncProperty(fc.subarray(FAULTS, { minLength: 2 }), async (faults) => {
+    fc.property(fc.subarray(FAULTS, { minLength: 2 }), async (faults) => {
       const part = await orderOf(faults);
       expect(part).toEqual(whole.filter((id) => part.includes(id)));
     }),

@@ -64,14 +64,14 @@ describe.each([
     expect(after({ 'a.js': PAY + REST, 'b.js': PAY }, { 'a.js': REST, [path]: PAY }).lost).toBe(true);
   });
 
-  it('is on its own code or lost after random edits', () => {
+  it('is on its own code or lost after random edits', async () => {
     const edit = fc.tuple(
       fc.constantFrom('insert', 'delete', 'change', 'swap', 'drop', 'move', 'rename'),
       fc.nat(2),
       fc.integer({ min: 1, max: 4 }),
     );
     const counts = { found: 0, lost: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(FORMS.length - 1), fc.array(edit, { minLength: 1, maxLength: 5 }), (form, edits) => {
         // Digests ignore comments, so these identify each line. Sibling functions share lines; only version 2 counts those within one.
         const functions = ['payment', 'reimbursement', 'subscription'].map((name, index) => {

@@ -41,8 +41,8 @@ function editTraits(root: string, edit: (traits: BaselineEntry['traits']) => obj
   write(root, BASELINE, JSON.stringify({ version: 1, findings: findings.map((entry) => ({ ...entry, traits: edit(entry.traits) })) }));
 }
 
-describe('of all edits to a retry or lock, only an added write brings its finding back', () => {
-  const files = severalWrites(SEED);
+describe('of all edits to a retry or lock, only an added write brings its finding back', async () => {
+  const files = await severalWrites(SEED);
   const before = Object.fromEntries(files.flatMap((file) => Object.entries(file.before)));
   const grown = files.filter(({ addsWrite }) => addsWrite);
   function save(root: string) {

@@ -66,7 +66,9 @@ describe('drafts', () => {
     );
     write(root, 'src/sync.js', SYNC.replace('-1', '0'));
     const { stdout, stderr } = await fallacies(root, 'answer', '--confirm-drafts', await digestOf(root));
-    expect(stdout).toMatch(/^Confirmed 1 .*\(no-timeout\), 1 .*\(2\.5\)\.\n.*still reports it.*\nThe team has yet to confirm 3 drafts/);
+    expect(stdout).toMatch(
+      /^Confirmed 1 .*\(no-timeout\), 1 .*\(2\.5\)\.\n.*fallacies-ignore-next-line require-timeout.*\nThe team has yet to confirm 3 drafts/,
+    );
     for (const id of ['cursor-skips-rows', '99.9', '2.4']) expect(stderr).toContain(`${id} stays a draft`);
     expect(answersText(root).match(/proposed/g)).toHaveLength(3);
   });

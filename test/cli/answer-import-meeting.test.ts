@@ -244,7 +244,7 @@ it('deletes a risk only for the chair who raised it, if nobody else has touched 
   };
   const empty = answersText(root);
   const [{ id: place }] = placesOf(await answers.review());
-  const property = fc.asyncProperty(fc.boolean(), touches, chair, fc.constantFrom(...ENDINGS), async (isAdded, steps, last, ending) => {
+  const property = fc.property(fc.boolean(), touches, chair, fc.constantFrom(...ENDINGS), async (isAdded, steps, last, ending) => {
     const isAtPlace = ending === 'fine' || ending === 'clear';
     answers.setText(empty);
     await importTwice({

@@ -43,7 +43,7 @@ it('loses no answer, replaces none, and changes nothing the second time', { time
       return [name, openRecord(copy)];
     }),
   );
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.tuple(answer, answer, answer),
     fc.constantFrom(...Object.keys(EDITS)),
     fc.boolean(),

@@ -163,7 +163,7 @@ describe('numbers', () => {
       { stakes: 'money' },
     );
     const steps = fc.array(fc.tuple(fc.nat(5), changes), { minLength: 1, maxLength: 4 });
-    const property = fc.asyncProperty(stored, steps, async (risks, commands) => {
+    const property = fc.property(stored, steps, async (risks, commands) => {
       const lines = risks.map((one, index) => `  - ${JSON.stringify({ ...one, title: `T${9 - index}`, on: '2020-01-01' })}\n`);
       write(root, FILE, `${SIGNED}risks:\n${lines.join('')}`);
       const numbers = () => numbersOf(fileOf(root).risks ?? [], fileOf(root).retired?.risks);

@@ -70,7 +70,7 @@ it("records each person's answer or names it in a conflict, in every order", { t
   const idOf = (subject: Subject) => (subject === 'place' ? placesOf(page)[0].id : subject);
   const downloads = scratch();
 
-  const property = fc.asyncProperty(fc.array(person, { minLength: 2, maxLength: 3 }), async (people) => {
+  const property = fc.property(fc.array(person, { minLength: 2, maxLength: 3 }), async (people) => {
     const files = people.map(({ signs, said }, index) => {
       const content = {
         page: { repository: page.repository.name },

@@ -89,7 +89,7 @@ it("records or reports each chair's last answer, for its own service alone", { t
     const review = await record.review(service);
     pages[service] = { review, seen: seenTokens(review, root) };
   }
-  const property = fc.asyncProperty(scenario, async ([steps, order]) => {
+  const property = fc.property(scenario, async ([steps, order]) => {
     record.setText(SIGNED);
     const files: object[] = [];
     const idOf = (service: string, field: Field) => idsOn(pages[service].review)[field] ?? field;

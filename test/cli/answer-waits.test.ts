@@ -14,7 +14,7 @@ const FILES = {
 const ENTRY = ['1.1', '--answer', 'yes', '--why', 'Seen.'];
 
 /** `events` has the first word of each text that is printed, and `analysis` for each run of the engine. */
-async function answer(argv, engine = analyse) {
+async function answer(argv: readonly string[], engine = analyse) {
   const events = [];
   const result = await runCli(['answer', ...argv, '--by', 'bo', '--no-cache'], {
     cwd: scratch(FILES),
@@ -34,8 +34,8 @@ describe('an answer that the code contradicts', () => {
   });
 
   it('has its problem in JSON', async () => {
-    const { entries } = JSON.parse((await answer([...ENTRY, '--format', 'json'])).stdout);
-    expect(entries).toEqual([{ action: 'recorded', ids: [ENTRY[0]], proposed: false, places: [], problem: expect.any(String) }]);
+    const { entries } = JSON.parse((await answer([...ENTRY, '--format', 'json'])).stdout) as { entries: unknown };
+    expect(entries).toEqual([{ action: 'recorded', ids: [ENTRY[0]], proposed: false, places: [], problem: expect.any(String) as string }]);
   });
 
   it('does not exit with 2, which means that nothing was written, if the review cannot run', async () => {

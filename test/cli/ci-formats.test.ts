@@ -56,7 +56,7 @@ describe('--format gitlab', () => {
   });
 
   it('is an empty array without findings', async () => {
-    expect(await runCli(['check', '--format', 'gitlab'])).toMatchObject({ code: 0, stdout: '[]\n' });
+    expect(await fallacies(service('export {};'), 'check', '--format', 'gitlab')).toMatchObject({ code: 0, stdout: '[]\n' });
   });
 });
 

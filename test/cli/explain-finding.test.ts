@@ -71,7 +71,7 @@ describe('explain --finding', () => {
     it.each(['json', 'sarif'])('judges only the file of a fingerprint while the result of a check in %s is current', async (format) => {
       const [cwd, env] = [scratch(files), { FALLACIES_CACHE_LOCATION: scratch() }];
       const { stdout } = await explain('src/b.js:1', cwd);
-      const [, fingerprint] = /fingerprint (\w+)/.exec(stdout);
+      const fingerprint = /fingerprint (\w+)/.exec(stdout)[1];
       await runCli(['check', '--format', format], { cwd, env, analyse });
       expect(await explain(fingerprint, cwd, env)).toMatchObject({ stdout, judged: [['src/b.js']] });
       const whole = { stdout, judged: [['src/a.js', 'src/b.js']] };

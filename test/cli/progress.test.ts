@@ -59,9 +59,9 @@ describe('progress', () => {
   });
 
   it.each([
-    ['html', 'preparing code excerpts'],
-    ['json', 'browser code: judging'],
-  ])('names each phase of a slow %s review, and erases the last', async (format, ownPhase) => {
+    ['html', ['preparing code excerpts']],
+    ['json', []],
+  ])('names each phase of a slow %s review, and erases the last', async (format, ownPhases) => {
     let time = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (time += 1000));
     onTestFinished(() => {
@@ -85,7 +85,7 @@ describe('progress', () => {
       'looking for hotspots',
       'answering the checklist',
       'listing hotspots for the review',
-      ownPhase,
+      ...ownPhases,
       'writing the report',
     ];
     expect([...new Set(lines.flatMap((line) => phases.filter((phase) => line.startsWith(phase))))]).toEqual(phases);

@@ -24,14 +24,16 @@ interface Case extends ReturnType<Edit> {
 }
 
 /** Each edit three times, with other names and with a peer of its own. */
-function casesOf(edits: Readonly<Record<string, Edit>>): readonly Case[] {
-  return Object.entries(edits).flatMap(([title, edit], index) =>
-    fc.sample(NAMES, { seed: SEED + index, numRuns: 3 }).map((drawn, round) => {
+async function casesOf(edits: Readonly<Record<string, Edit>>): Promise<readonly Case[]> {
+  const cases: Case[] = [];
+  for (const [index, [title, edit]] of Object.entries(edits).entries()) {
+    for (const [round, drawn] of (await fc.sample(NAMES, { seed: SEED + index, numRuns: 3 })).entries()) {
       const name = `${title.replace(/\W+/g, '-')}-${round}`;
       const names: Names = { ...drawn, fn: `${drawn.fn}${index}x${round}`, url: `https://peer-${index}-${round}.example` };
-      return { name, ...edit(names) };
-    }),
-  );
+      cases.push({ name, ...edit(names) });
+    }
+  }
+  return cases;
 }
 
 const filesOf = (cases: readonly Case[], side: 'before' | 'after'): Record<string, string> =>
@@ -50,8 +52,8 @@ const foldersOf = (paths: readonly string[]): readonly string[] => paths.map((fi
 const expected = (cases: readonly Case[], hasDiff = true): readonly string[] =>
   cases.flatMap(({ name, added, withoutDiff = added }) => Array<string>(hasDiff ? added : withoutDiff).fill(name)).sort();
 
-describe('a refactoring makes nothing new, and hides no new fault', () => {
-  const cases = casesOf(REFACTORINGS);
+describe('a refactoring makes nothing new, and hides no new fault', async () => {
+  const cases = await casesOf(REFACTORINGS);
   const rules = ['--rule', 'require-timeout', '--rule', 'no-remote-call-in-transaction'];
   const shown = async (root: string, ...flags: readonly string[]) =>
     foldersOf((await checkJson(root, ...rules, ...flags)).findings.map(({ location }) => location.path));
@@ -82,7 +84,7 @@ describe('a refactoring makes nothing new, and hides no new fault', () => {
 });
 
 it('an edited hotspot is not new, and an added one is', async () => {
-  const cases = casesOf(HOTSPOT_EDITS);
+  const cases = await casesOf(HOTSPOT_EDITS);
   const root = await edited(cases, []);
   const shown = async (...flags: readonly string[]) => {
     const { hotspots = [] } = await checkJson(root, '--show', 'hotspots', ...flags);

@@ -22,7 +22,7 @@ it("leads with a reviewer's risks, and dismisses a risk without changing the che
     { id: 'cursor', rank: 1, firstPage: true },
     { id: '2.5', rank: 2, what: 'Every till stops while the database fails over.' },
   ]);
-  expect(review.guidelines[3]).toMatchObject({ verdict: 'fail', evidence: { breaks: 1 } });
+  expect(review.guidelines[3]).toMatchObject({ verdict: 'fail', standing: { verdict: 'fails' } });
   expect(review.systemRisks.map(({ id }) => id)).not.toContain('no-timeout');
   expect(review.actions?.[0]).toMatchObject({ id: 'cursor', owner: 'bo', overdue: true });
   expect(stderr).toContain('The entry for deadbeef matches no risk or finding');

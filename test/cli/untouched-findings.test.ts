@@ -102,9 +102,9 @@ it('a finding on a changed line, in a new file or behind a comment gets no expla
   expect(await untouched(root)).toEqual([undefined, undefined, undefined]);
 });
 
-it('a line counts as unchanged only if the earlier text has it, in the same order', () => {
+it('a line counts as unchanged only if the earlier text has it, in the same order', async () => {
   const lines = fc.array(fc.constantFrom('a', 'b', 'c', ''), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (before, now) => {
       const numbers = earlierLines(before.join('\n'), now.join('\r\n'));
       const kept = numbers.filter((line) => line !== undefined);

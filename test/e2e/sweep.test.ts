@@ -14,7 +14,7 @@ const buildWith = (...flags) =>
     'dist/cli.js': `process.argv.push(...${JSON.stringify(flags)}); await import('${pathToFileURL(path.join(CHECKOUT, 'dist/cli.js')).href}');`,
   });
 
-function sweep(base: string, build: string, list = 'acme/shop\t0123abc\r\n', ...more) {
+function sweep(base: string, build: string, list = 'acme/shop\t0123abc\r\n', ...more: readonly string[]) {
   const corpus = scratch({ 'list.tsv': list, 'acme+shop/src/index.js': `export const load = (url) => fetch(url);` });
   const flags = [corpus, '--base', base, '--build', build, '--list', path.join(corpus, 'list.tsv'), ...more];
   return spawnSync(process.execPath, ['bench/run.mjs', 'bench/sweep/sweep.ts', ...flags], { cwd: CHECKOUT, encoding: 'utf8' });

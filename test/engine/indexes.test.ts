@@ -4,9 +4,9 @@ import { spansAround } from '../../src/extract/spans-around.ts';
 import { TextIndex } from '../../src/reachability/text-index.ts';
 import { usesOf } from '../../src/reachability/syntax/uses.ts';
 
-it('finds the same spans around an offset as a scan', () => {
+it('finds the same spans around an offset as a scan', async () => {
   const item = fc.tuple(fc.nat(20), fc.nat(10)).map(([start, length]) => ({ span: [start, start + length] as const }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(item), fc.nat(30), (items, offset) => {
       expect(spansAround(items, offset)).toEqual(items.filter(({ span }) => span[0] <= offset && offset < span[1]));
     }),
@@ -14,12 +14,12 @@ it('finds the same spans around an offset as a scan', () => {
   );
 });
 
-it('finds the same files as a scan, before and after the texts are indexed', () => {
+it('finds the same files as a scan, before and after the texts are indexed', async () => {
   // 'a' and 'á' share their low seven bits.
   const unit = fc.constantFrom('a', 'á', 'b', '/');
-  const files = fc.sample(fc.string({ unit }), { seed: 1, numRuns: 50 }).map((text) => ({ text }));
+  const files = (await fc.sample(fc.string({ unit }), { seed: 1, numRuns: 50 })).map((text) => ({ text }));
   const index = new TextIndex(files);
-  for (const part of fc.sample(fc.string({ unit, maxLength: 5 }), { seed: 2, numRuns: 2000 })) {
+  for (const part of await fc.sample(fc.string({ unit, maxLength: 5 }), { seed: 2, numRuns: 2000 })) {
     // A search that stops early must not shorten the next one.
     const [first] = index.containing(part);
     expect(first).toBe(files.find(({ text }) => text.includes(part)));

@@ -48,10 +48,10 @@ function surveyor(repository: Repository): (previous?: Survey) => Survey {
 
 const visible = ({ files }: Survey): unknown => files.map((file) => ({ ...file, source: file.source.text }));
 
-it('equals a fresh survey after any edits', () => {
+it('equals a fresh survey after any edits', async () => {
   const reasons = new Set<string>();
   const edit = fc.tuple(fc.constantFrom(...PATHS), fc.constantFrom(...TEXTS));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 10 }), (edits) => {
       const texts = new Map<string, string>();
       const next = surveyor(open(texts));

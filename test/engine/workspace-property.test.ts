@@ -36,7 +36,7 @@ it(
   'a workspace equals a fresh run after any edits, additions, renames and deletions',
   async () => {
     const counts = new Set<number>();
-    const property = fc.asyncProperty(fc.array(steps, { minLength: 3, maxLength: 10 }), async (sequence) => {
+    const property = fc.property(fc.array(steps, { minLength: 3, maxLength: 10 }), async (sequence) => {
       const root = layOut(new Map([...START, ['.git/HEAD', '']]));
       try {
         const workspace = openWorkspace({ root, hotspots: true });

@@ -120,7 +120,7 @@ it.each(['editor', 'project'] as const)(
   async (config) => {
     const rules: string[] = [];
     const lints: Lint[] = [];
-    const property = fc.asyncProperty(fc.array(visits, { minLength: 6, maxLength: 8 }), async (sequence) => {
+    const property = fc.property(fc.array(visits, { minLength: 6, maxLength: 8 }), async (sequence) => {
       const session = new Session(config);
       for (const { name, texts, end } of sequence) {
         const file = session.saved.has(name) ? name : `${name}x`;

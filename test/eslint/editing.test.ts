@@ -60,12 +60,12 @@ describe.each(['editor', 'project'] as const)('under configs.%s', (name) => {
     expect(lint('src/a.ts', GET)).toEqual(FOUND);
   });
 
-  it('the unsaved text decides whether it is browser code, but an ignored file stays ignored', () => {
+  it('the unsaved text decides whether it is browser code, also in a file that git ignores', () => {
     const { lint } = open(
       { ...NEXT, 'app/like.tsx': '', 'app/d/page.tsx': CLIENT, 'app/old/page.tsx': CLIENT, '.gitignore': 'old/' },
       config,
     );
-    expect([lint('app/like.tsx', CLIENT), lint('app/d/page.tsx', SERVER), lint('app/old/page.tsx', SERVER)]).toEqual([[], FOUND, []]);
+    expect([lint('app/like.tsx', CLIENT), lint('app/d/page.tsx', SERVER), lint('app/old/page.tsx', SERVER)]).toEqual([[], FOUND, FOUND]);
   });
 });
 

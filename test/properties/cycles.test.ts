@@ -23,11 +23,11 @@ function expectCompleteReview(files: Readonly<Record<string, string>>): Review {
   return review;
 }
 
-it('analyses generated programs with cycles in full', { timeout: 0 }, () => {
+it('analyses generated programs with cycles in full', { timeout: 0 }, async () => {
   const isComplete = fc.property(cyclicPrograms, (files) => {
     expectCompleteReview(files);
   });
-  fc.assert(isComplete, { seed, numRuns, endOnFailure: true });
+  await fc.assert(isComplete, { seed, numRuns, endOnFailure: true });
 });
 
 it.each([

@@ -50,8 +50,8 @@ const context = createContext({});
 const call = new Script('work()');
 
 /** A test's own timeout cannot interrupt a loop or a regular expression; that of `vm` can. */
-function check<T>(inputs: fc.Arbitrary<T>, numRuns: number, reader: (input: T) => unknown): void {
-  fc.assert(
+async function check<T>(inputs: fc.Arbitrary<T>, numRuns: number, reader: (input: T) => unknown): Promise<void> {
+  await fc.assert(
     fc.property(inputs, (input) => {
       context.work = () => reader(input);
       call.runInContext(context, { timeout: HANG_MS });
@@ -122,18 +122,18 @@ const KINDS: readonly (readonly [string, percent: number, readonly Files[], (hos
 ];
 
 describe('no reader crashes or hangs', { timeout: 3_600_000 }, () => {
-  it.each(KINDS)('on mutated %s', (_, percent, samples, reader) => {
+  it.each(KINDS)('on mutated %s', async (_, percent, samples, reader) => {
     const hosts = samples.map((files) => createFileHost(scratch({ ...BASE, ...files })));
     const inputs = samples.flatMap((files, sample) =>
       Object.entries(files).map(([name, original]) => mutated(original).map((text) => ({ sample, name, text }))),
     );
-    check(fc.oneof(...inputs), (TOTAL * percent) / 100, ({ sample, name, text }) =>
+    await check(fc.oneof(...inputs), (TOTAL * percent) / 100, ({ sample, name, text }) =>
       reader(withTexts(hosts[sample] ?? expect.unreachable(), { [name]: text }), text),
     );
   });
 
-  it('on many comments before an SQL statement', () => {
-    check(fc.constant('/* a */ '.repeat(60)), 1, (comments) => {
+  it('on many comments before an SQL statement', async () => {
+    await check(fc.constant('/* a */ '.repeat(60)), 1, (comments) => {
       expect(['VACUUM', 'SELECT 1'].map((statement) => ANY_STATEMENT.test(withoutComments(comments + statement)))).toEqual([false, true]);
     });
   });
@@ -145,9 +145,9 @@ describe('no reader crashes or hangs', { timeout: 3_600_000 }, () => {
   });
 
   // The last 2%. The parser is a child process, so each run reads many modules.
-  it('on mutated Terraform', () => {
+  it('on mutated Terraform', async () => {
     const batches = fc.array(mutated(TERRAFORM), { minLength: TERRAFORM_BATCH, maxLength: TERRAFORM_BATCH });
-    check(batches, (TOTAL * 0.02) / TERRAFORM_BATCH, (texts) => {
+    await check(batches, (TOTAL * 0.02) / TERRAFORM_BATCH, (texts) => {
       const { blindSpots } = read(Object.fromEntries(texts.map((text, index) => [`m${index}/main.tf`, text])));
       expect(blindSpots.filter(({ reason }) => reason.includes('parser failed'))).toEqual([]);
     });
@@ -157,10 +157,10 @@ describe('no reader crashes or hangs', { timeout: 3_600_000 }, () => {
 describe('mutated rendered manifests', () => {
   it.each(['helm.yaml', 'compose.yaml'])(
     'are read or rejected: %s',
-    (name) => {
+    async (name) => {
       const root = scratch(BASE);
       const disk = createFileHost(root);
-      check(mutated(readFileSync(new URL(`../../fixtures/rendered/output/${name}`, import.meta.url), 'utf8')), TOTAL / 40, (text) => {
+      await check(mutated(readFileSync(new URL(`../../fixtures/rendered/output/${name}`, import.meta.url), 'utf8')), TOTAL / 40, (text) => {
         const parsed = parseRendered([{ name, text }]);
         if ('documents' in parsed) readDeployment(disk, {}, { ...parsed, root });
       });

@@ -52,11 +52,12 @@ it('gives the same verdicts after ordinary comments are added', async () => {
   const plain = await verdicts((gap) => gap.replace('§', ''));
   expect(plain.filter((one) => !one.endsWith('breaks'))).toHaveLength(4);
   expect(plain).toHaveLength(8);
-  const comments = fc.infiniteStream(
+  const comments = fc.iterator(
     fc.noBias(fc.tuple(fc.constantFrom(...REMARKS), fc.constantFrom('\n', '\n// %\n', ' // %\n', '\n/**\n * %\n */\n'))),
+    { minLength: Infinity },
   );
   await fc.assert(
-    fc.asyncProperty(comments, async (stream) => {
+    fc.property(comments, async (stream) => {
       const commented = await verdicts((gap) => {
         const [remark, form] = stream.next().value as [string, string];
         return (gap === '§' ? ' /* % */ ' : form).replace('%', () => remark);

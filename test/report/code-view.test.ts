@@ -69,13 +69,13 @@ describe('the code view', () => {
     expect(render(view.data()).match(/once/g)).toHaveLength(1);
   });
 
-  it('marks the cited line, and embeds each line of its scope under its own number, in any text', () => {
+  it('marks the cited line, and embeds each line of its scope under its own number, in any text', async () => {
     const word = fc.constantFrom(...'{ } ( ) [ ] ` ${ => if try case class a: - ; , " /* </script> @'.split(' '), ' ');
     const texts = fc.array(
       fc.array(word).map((words) => words.join(' ').trimEnd()),
       { minLength: 1, maxLength: 60, size: 'max' },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.nat(), fc.constantFrom('a.ts', 'a.jsx', 'a.yml'), (lines, index, path) => {
         const view = viewOf(lines);
         const line = (index % lines.length) + 1;

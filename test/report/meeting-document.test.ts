@@ -184,12 +184,12 @@ describe('a citation', () => {
     expect(relativeLinks(path.join(root, 'docs/x/review.md'))).toContain('../../payments/src/main.ts#L19-L20');
   });
 
-  it('is the only link, and no element is added, whatever text surrounds it', () => {
+  it('is the only link, and no element is added, whatever text surrounds it', async () => {
     const pieces = [...'` `` \\ | ! _ * ~ # > - = : a & <img> (x) [a.ts:1] [a.ts:7-9] www.a.bc a@b.cd'.split(' '), ' ', '\n', '\n\n', '. '];
     const elements = (text: string) => rendered(citing(text, ['a.ts'])).match(/<(?:img|del|h\w|blockquote|pre|td|a (?!href="a\.ts#))/g);
     const expected = elements('a');
     const texts = fc.array(fc.constantFrom(...pieces), { maxLength: 12, size: 'max' }).map((parts) => `${parts.join('')}a`);
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(elements(text)).toEqual(expected);
       }),

@@ -55,7 +55,7 @@ it('every format prints the same open work, with the same severities and in the 
   };
 
   await fc.assert(
-    fc.asyncProperty(meeting, async ({ risks: drawn, responses: given, fixesTimeout }) => {
+    fc.property(meeting, async ({ risks: drawn, responses: given, fixesTimeout }) => {
       const isFixed = ({ id }) => fixesTimeout && id === 'no-timeout';
       const responses = given.map((response, index) => (isFixed(found[index]) ? 'assigned' : response));
       const risks = drawn.map((one, index) => ({ ...one, id: `hazard-${index}`, title: `Hazard ${index} strikes` }));

@@ -143,7 +143,7 @@ describe('redacted code', () => {
     expect(text?.split('\n').filter((line) => SECRET.test(line))).toEqual([]);
   });
 
-  it('hides any sequence of SQL values, in any kind of string', () => {
+  it('hides any sequence of SQL values, in any kind of string', async () => {
     const values = fc.array(fc.constantFrom(...SQL_VALUES), { minLength: 1, maxLength: 5 });
     const heads = fc.constantFrom('SELECT a FROM b WHERE c = ', 'insert into a (b) values (', 'a = ', 'SELECT ');
     const property = fc.property(
@@ -157,18 +157,18 @@ describe('redacted code', () => {
         expectSafe(source, redactedLines('a.ts', source, [{ span: [0, source.length], role: 'sql' }]));
       },
     );
-    fc.assert(property, { numRuns: 2000 });
+    await fc.assert(property, { numRuns: 2000 });
   });
 });
 
 it.each([
   ['redacted', redactedLines, [...LIKELY, ...UNLIKELY]],
   ['masked', maskedLines, LIKELY],
-])('%s code keeps its lines and tokens, and no secret, in any order', (_, show, statements) => {
+])('%s code keeps its lines and tokens, and no secret, in any order', async (_, show, statements) => {
   const property = fc.property(fc.shuffledSubarray([...statements]), fc.constantFrom('; ', ';\n', ';\r\n'), (chosen, joint) => {
     expectSafe(chosen.join(joint), show('a.ts', chosen.join(joint)));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 describe('review', () => {

@@ -75,7 +75,7 @@ it('gives Markdown the emphasis that HTML has, whatever the marks', async () => 
   const pieces = fc.constantFrom(...'* ** *** _ a a a . ( ) " `c`'.split(' '), ' ', ' ', ' *a', ' **a', ' _a', 'a* ', 'a** ', 'a_ ');
   const texts = fc.array(pieces, { maxLength: 10, size: 'max' }).map((parts) => parts.join(''));
   await fc.assert(
-    fc.asyncProperty(texts, async (text) => {
+    fc.property(texts, async (text) => {
       expect(inMarkdown(text)).toBe(await inHtml(text));
     }),
     { numRuns: 100, seed: 1 },

@@ -6,7 +6,15 @@ import { writeDeclarations } from '../../scripts/declarations.mjs';
 import { scratch } from '../support/scratch.ts';
 
 describe("the digest of the build's inputs", () => {
-  const inputs = ['src/a/b.ts', 'rules/a.ts', 'checklist/a.ts', 'scripts/a.mjs', 'package.json', 'node_modules/.package-lock.json'];
+  const inputs = [
+    'src/a/b.ts',
+    'rules/a.ts',
+    'checklist/a.ts',
+    'schema/a.json',
+    'scripts/a.mjs',
+    'package.json',
+    'node_modules/.package-lock.json',
+  ];
   const checkout = (): string => scratch(Object.fromEntries(inputs.map((file) => [file, '1'])));
 
   it.each([...inputs, 'src/added.ts', 'tsconfig.build.json'])('changes when %s is written', (file) => {

@@ -129,11 +129,11 @@ export interface EditedFile {
 }
 
 /** Every shape with every edit. The seed chooses the writes, their order, and the one that is edited. */
-export function severalWrites(seed: number): readonly EditedFile[] {
+export async function severalWrites(seed: number): Promise<readonly EditedFile[]> {
   const shapes = Object.keys(SHAPES) as (keyof typeof SHAPES)[];
   const cases = shapes.flatMap((shape) => Object.entries({ ...HARMLESS, ...ADDING }).map(([label, edit]) => ({ shape, label, edit })));
   const choice = fc.tuple(fc.shuffledSubarray(WRITES, { minLength: 3 }), fc.nat());
-  const choices = fc.sample(choice, { seed, numRuns: cases.length });
+  const choices = await fc.sample(choice, { seed, numRuns: cases.length });
   return cases.map(({ shape, label, edit }, index) => {
     const [[unused = CHARGE, ...steps] = [], position = 0] = choices[index] ?? [];
     const code = { file: `${shape}-${label}`, name: `admit${index}`, steps };

@@ -47,7 +47,8 @@ describe('a measurement', () => {
       return { id: 'parse', title: 'buffer', args, accepted: [0], cache: scratch, counts: false };
     };
     const small = await measure(script(1), folder, scratch);
-    const large = await measure(script(400), folder, scratch);
+    // On Linux, a process starts with the peak of its parent.
+    const large = await measure(script(Math.round(small.megabytes) + 400), folder, scratch);
     expect(large.megabytes).toBeGreaterThan(small.megabytes + 200);
   });
 

@@ -30,12 +30,12 @@ function valuesOf(text: string) {
   };
 }
 
-it('gives each value of a ring as a first question gets it, in any order of questions', () => {
-  fc.assert(
-    fc.property(rings, fc.integer(), (ring, order) => {
+it('gives each value of a ring as a first question gets it, in any order of questions', async () => {
+  await fc.assert(
+    fc.property(rings, fc.integer(), async (ring, order) => {
       const text = textOfRing(ring);
       const { told, ids } = valuesOf(text);
-      const [shuffled] = fc.sample(fc.shuffledSubarray(ids, { minLength: ids.length }), { numRuns: 1, seed: order });
+      const [shuffled] = await fc.sample(fc.shuffledSubarray(ids, { minLength: ids.length }), { numRuns: 1, seed: order });
       const answers = shuffled.map(told);
       const [forwards, backwards] = [valuesOf(text), valuesOf(text)];
       ids.forEach(forwards.told);
@@ -49,7 +49,7 @@ it('gives each value of a ring as a first question gets it, in any order of ques
 }, 600_000);
 
 it('reports every request of a ring, without an internal fault', async () => {
-  const sample = fc.sample(rings, { numRuns, seed });
+  const sample = await fc.sample(rings, { numRuns, seed });
   const files = Object.fromEntries(sample.map((ring, at) => [`src/ring${at}.js`, textOfRing(ring)]));
   // Where no file mentions a signal, even unknown options count as having none.
   const root = scratch({ ...files, 'src/bounded.js': 'export const load = (url) => fetch(url, { signal: AbortSignal.timeout(5000) });' });

@@ -52,13 +52,13 @@ it.each([
   expect(stepsAfter(start)).toBe(stepsAfter('const v0 = { x: given };'));
 });
 
-it('gives the same result in any order of questions, on both sides of the guard', () => {
+it('gives the same result in any order of questions, on both sides of the guard', async () => {
   const link = fc.oneof({ weight: 8, arbitrary: fc.constant('jump' as const) }, fc.constantFrom('later' as const, 'cycle' as const));
   const links = fc.array(link, { minLength: 200, maxLength: 200 });
   const order = fc.shuffledSubarray([...Array(200).keys()], { minLength: 10, maxLength: 10 });
   const told = (ask: ReturnType<typeof questionsIn>['ask'], index: number) =>
     possibleValuesOf(ask(index)).map((one) => (one.is === 'constant' ? one.value : one.is));
-  fc.assert(
+  await fc.assert(
     fc.property(links, order, (kinds, indexes) => {
       const text = chain(kinds);
       const { ask } = questionsIn(text);

@@ -27,10 +27,10 @@ const QUESTIONS: readonly (readonly [string, readonly string[]])[] = [
   [`isOne('1')`, ['other']],
 ];
 
-it('gives each caller of a shared helper its own result, in any order of questions', () => {
+it('gives each caller of a shared helper its own result, in any order of questions', async () => {
   const text = HELPERS + QUESTIONS.map(([call]) => `ask(${call});`).join('\n');
   const orders = fc.shuffledSubarray([...QUESTIONS.entries()], { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(orders, (order) => {
       const program = programOf({ 'main.js': text });
       const unit = program.unit('main.js');

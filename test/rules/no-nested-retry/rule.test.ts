@@ -52,6 +52,7 @@ describe('no-nested-retry', () => {
     expect(judgeOne(rule, { nests: [nest([layer(1, { attempts: 3 }), sdk])] }).yieldsTo).toEqual({
       rules: ['require-retry-limit', 'require-backoff'],
       at: [at(1)],
+      onlyAboveLow: true,
     });
   });
 

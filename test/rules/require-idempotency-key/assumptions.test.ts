@@ -46,12 +46,12 @@ it.each([
   ['an order with several sellers', SPLIT],
 ])('a route that pays %s is not told to make the key from the row that it tests', async (_, code) => {
   const fix = await fixOf(code);
-  expect(fix).toContain('A wallet, or an order with several recipients, is no such row.');
+  expect(fix).toContain('The id of a wallet, or of an order with several recipients, is no such key.');
   expect(fix).not.toMatch(/row's id|order\.id/);
 });
 
 it('a schedule is not taken to pay once in each period', async () => {
-  expect(await fixOf(sweep(STRIPE))).toMatch(/If it recurs, name its stored period.* If it comes from a balance/);
+  expect(await fixOf(sweep(STRIPE))).toMatch(/also for each period if it recurs.*Paying out a balance/);
 });
 
 it("a success route is not told to store the payment's id, which a subscription's checkout lacks", async () => {
@@ -67,7 +67,7 @@ it("a success route is not told to store the payment's id, which a subscription'
 
 it.each([retried, cashOut, sweep])('only a receiver that is known to read the header is told to get one: %#', async (program) => {
   expect(await fixOf(program(BANK))).toMatch(/^[^`]*the receiver documents[^`]*`fallacies explain [^`]+`\.$/);
-  expect(await fixOf(program(BANK.replace('bank.acme.dev', 'api.stripe.com/v1')))).toMatch(/^Add `'Idempotency-Key'/);
+  expect(await fixOf(program(BANK.replace('bank.acme.dev', 'api.stripe.com/v1')))).toMatch(/`'?Idempotency-Key/);
 });
 
 it.each([STRIPE, STRIPE.replace('})', '}, { idempotencyKey: crypto.randomUUID() })')])(

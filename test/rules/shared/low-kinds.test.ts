@@ -37,7 +37,7 @@ const KINDS = [
     "const { rows } = await pool.query('SELECT * FROM users'); await Promise.all(rows.map((row) => stripe.customers.retrieve(row.id)));",
   ],
 ];
-const SETTINGS = /block again[^{]+([^`]+)/.exec(readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8'))[1];
+const SETTINGS = /fail a run again[^{]+([^`]+)/.exec(readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8'))[1];
 
 const service = (body, files = {}) =>
   scratch({ '.git/': '', 'package.json': '{}', 'a.js': `${HEAD}\nexport async function change(id, input) { ${body} }`, ...files });
