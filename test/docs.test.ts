@@ -42,7 +42,7 @@ it('gives each release in the changelog a date and the same headings, in order',
   }
   expect(releases[0].headings).toEqual(order);
   for (const { title, headings } of releases) {
-    expect(title).toMatch(/^(?:Unreleased|\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\))$/);
+    expect(title).toMatch(/^\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)$/);
     // An older release leaves out the headings that it has nothing for.
     expect(headings, title).toEqual(order.filter((heading) => heading === order[0] || headings.includes(heading)));
   }
