@@ -2,7 +2,6 @@
 import type { Launch, Probe } from './deployment.ts';
 import { baseName } from './paths.ts';
 import { Tree, UNRESOLVED } from './tree.ts';
-import { count, duration } from './units.ts';
 
 /** `ghcr.io/shop/cart:1.2` is `cart`. */
 export function imageName(reference: string): string | undefined {
@@ -51,12 +50,5 @@ export function commandProbe(command: Tree): Pick<Probe, 'mechanism' | 'path'> {
 export function healthcheckOf(check: Tree): Probe | undefined {
   const test = check.get('test');
   if (!test.exists || test.texts[0] === 'NONE' || check.get('disable').text === 'true') return undefined;
-  return {
-    kind: 'healthcheck',
-    at: check.at,
-    ...commandProbe(test),
-    timeoutMs: check.get('timeout').factOr(duration, 30_000),
-    periodMs: check.get('interval').factOr(duration, 30_000),
-    failureThreshold: check.get('retries').factOr(count, 3),
-  };
+  return { kind: 'healthcheck', at: check.at, ...commandProbe(test) };
 }

@@ -129,8 +129,6 @@ export interface Image {
   readonly environment: readonly EnvironmentVariable[];
   readonly healthcheck?: Probe | undefined;
   readonly stopSignal?: Fact<string> | undefined;
-  /** The program that receives signals: 'node', 'npm', 'dumb-init', or 'sh' for the shell form. */
-  readonly program?: Fact<string> | undefined;
   readonly launch?: Launch | undefined;
 }
 
@@ -165,7 +163,7 @@ export interface Workload {
   readonly replicas?: Fact<number> | undefined;
   readonly autoscaler?: Autoscaler | undefined;
   readonly disruptionBudget?: Location | undefined;
-  readonly limits: { readonly cpu?: Fact<string> | undefined; readonly memory?: Fact<string> | undefined };
+  readonly limits: { readonly memory?: Fact<string> | undefined };
   readonly probes: readonly Probe[];
   readonly gracePeriodMs: Fact<number>;
   readonly stopSignal?: Fact<string> | undefined;
@@ -176,8 +174,6 @@ export interface Workload {
   readonly environment: readonly EnvironmentVariable[];
   /** Sources of further variables whose names are unknown, such as `envFrom` a Secret. */
   readonly unresolvedEnvironment: readonly Location[];
-  /** A volume that outlives the container. */
-  readonly persistentVolume?: Location | undefined;
 }
 
 /** One description of a deployment: an overlay, a chart with its values, compose files or a directory of manifests. */
@@ -206,9 +202,6 @@ export interface Probe {
   readonly path?: Fact<string> | undefined;
   /** The HTTP port, if it is given as a number. */
   readonly port?: Fact<number> | undefined;
-  readonly timeoutMs: Fact<number>;
-  readonly periodMs: Fact<number>;
-  readonly failureThreshold: Fact<number>;
 }
 
 /** Safe to print: a URL has lost its credentials and path, and what could be a secret is unresolved. */
@@ -246,8 +239,6 @@ export interface GatewayRoute extends OrderedRoute {
   /** The name of the service behind `backend`. */
   readonly service?: string | undefined;
   readonly timeoutMs?: Fact<number> | undefined;
-  readonly tls?: Location | undefined;
-  readonly rateLimit?: Location | undefined;
 }
 
 /** Istio tries the routes of a host in order, and takes the first that matches. */
@@ -286,7 +277,6 @@ export interface MeshDestination {
   readonly host: string;
   readonly service?: string | undefined;
   readonly outlierDetection?: Location | undefined;
-  readonly connectionPool?: Location | undefined;
   /** `retryBudget` or `maxRetries`. */
   readonly retryBudget?: Location | undefined;
   readonly tlsMode?: Fact<string> | undefined;
@@ -294,8 +284,6 @@ export interface MeshDestination {
 
 /** A PeerAuthentication. */
 export interface MeshAuthentication {
-  readonly at: Location;
-  readonly scope: 'mesh' | 'namespace' | 'workload';
   /** 'STRICT', 'PERMISSIVE', 'DISABLE' or 'UNSET'. */
   readonly mode: Fact<string>;
   /** The hosts of the workloads for which this is the most specific policy. */
@@ -311,8 +299,6 @@ export interface LambdaFunction {
   /** The handler in source; undefined when it was not found. */
   readonly entry?: Entry | undefined;
   readonly timeoutMs: Fact<number>;
-  readonly memoryMb: Fact<number>;
-  readonly reservedConcurrency?: Fact<number> | undefined;
   /** Where failed asynchronous invocations go. */
   readonly deadLetter?: Location | undefined;
   readonly environment: readonly EnvironmentVariable[];
@@ -334,7 +320,6 @@ export interface Trigger {
   readonly at: Location;
   /** The `id` of the queue, when the repository defines it. */
   readonly queue?: string | undefined;
-  readonly batchSize?: Fact<number> | undefined;
   /** `ReportBatchItemFailures`. */
   readonly reportsItemFailures?: boolean | undefined;
   /** 'SQS', 'Amazon MQ', 'Kinesis', 'DynamoDB Streams', 'Kafka', 'SNS' or 'EventBridge'. */
@@ -382,8 +367,6 @@ export interface Queue {
   /** Another queue or a function sends its failures here. */
   readonly isDeadLetterQueue: boolean;
   readonly subscriptions?: readonly Subscription[];
-  /** Its module is not deployed with variables at their defaults. */
-  readonly disabled?: true;
 }
 
 /** The kinds of evidence that a blind spot can hide. 'workloads' is replicas, limits, probes and shutdown settings. */

@@ -27,7 +27,7 @@ describe('compose', () => {
     expect(workload).toMatchObject({
       replicas: { value: 3, at: { path: 'shared.yaml' } },
       gracePeriodMs: { value: 90_000, at: { line: 2 } },
-      probes: [{ mechanism: 'http', path: { value: '/health' }, timeoutMs: { value: 500 } }],
+      probes: [{ mechanism: 'http', path: { value: '/health' } }],
       unresolvedEnvironment: [{ line: 8 }],
     });
     expect(values(workload?.environment)).toEqual({ REDIS_HOST: 'cache', STOCK_URL: 'http://stock:80', PAY_HOST: null });
@@ -95,8 +95,7 @@ describe('a Dockerfile', () => {
     expect(read({ ...CART, 'cart/Dockerfile': dockerfile }).services[0]?.image).toMatchObject({
       environment: [{ name: 'DB_HOST', value: 'db', at: { line: 2 } }],
       stopSignal: { value: 'SIGINT' },
-      healthcheck: { path: { value: '/up' }, periodMs: { value: 5000 } },
-      program: { value: 'sh' },
+      healthcheck: { path: { value: '/up' } },
     });
   });
 

@@ -28,7 +28,7 @@ env:
       replicas: { value: 1, platformDefault: true },
       autoscaler: { minReplicas: { value: 2, at: { path: 'k8s/scale.yaml', line: 9 } } },
       disruptionBudget: { line: 11 },
-      probes: [{ kind: 'readiness', path: { value: '/ready' }, periodMs: { value: 2000 }, at: { line: 12 } }],
+      probes: [{ kind: 'readiness', path: { value: '/ready' }, at: { line: 12 } }],
       preStop: { sleepMs: 5000 },
       unresolvedEnvironment: [{ line: 14 }],
     });

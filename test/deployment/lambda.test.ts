@@ -156,7 +156,7 @@ resources:
     const lambda = deployment.services[0]?.functions[0];
     expect(lambda).toMatchObject({
       timeoutMs: { value: 25_000, at: { line: 4 } },
-      triggers: [{ queue: 'worker/serverless.yml:Jobs', batchSize: { value: 1 } }, { kind: 'http' }],
+      triggers: [{ queue: 'worker/serverless.yml:Jobs' }, { kind: 'http' }],
     });
     expect(values(lambda?.environment)).toEqual({ DB_HOST: null, PAY_HOST: 'pay-live' });
     expect(deployment.queues).toMatchObject([{ visibilityTimeoutMs: { value: 90_000, at: { path: 'worker/queues.yml' } } }]);

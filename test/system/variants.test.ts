@@ -122,7 +122,7 @@ describe('the judged variant', () => {
       'compose.yaml': cart('build: cart, env_file: a.env, volumes: ["data:/data"], environment: [C=3]'),
       'sub/b.yaml': cart('build: { args: [X=1] }, env_file: b.env, volumes: ["./e:/e:ro"], environment: !override [D=4]'),
     });
-    expect(services).toMatchObject([{ directory: 'cart', workloads: [{ persistentVolume: { path: 'compose.yaml' } }] }]);
+    expect(services).toMatchObject([{ directory: 'cart' }]);
     expect(values(services[0]?.workloads[0]?.environment)).toEqual({ A: '1', B: '2', D: '4' });
   });
 

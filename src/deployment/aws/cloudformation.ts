@@ -6,7 +6,7 @@ import { join } from '../paths.ts';
 import type { Repository } from '../repository.ts';
 import { Tree } from '../tree.ts';
 import { count, duration } from '../units.ts';
-import { HTTP_API_TIMEOUT_MS, LAMBDA_MEMORY_MB, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS, VISIBILITY_TIMEOUT_MS } from './defaults.ts';
+import { HTTP_API_TIMEOUT_MS, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS, VISIBILITY_TIMEOUT_MS } from './defaults.ts';
 import { resolveIntrinsics, resourceId } from './intrinsics.ts';
 import { tasksOf, type StateTask } from './state-machines.ts';
 import { apiRoute, redriveOf, triggerOf } from './triggers.ts';
@@ -142,8 +142,6 @@ export class Stack {
         format: this.#format,
         at: properties.at,
         timeoutMs: properties.get('Timeout').factOr(duration, LAMBDA_TIMEOUT_MS),
-        memoryMb: properties.get('MemorySize').factOr(count, LAMBDA_MEMORY_MB),
-        reservedConcurrency: properties.get('ReservedConcurrentExecutions').fact(count),
         deadLetter: failureConfig(properties).presence,
         environment: environmentOf(properties.get('Environment', 'Variables').entries),
         triggers: [...triggers, ...this.#separateTriggers(name), ...steps],
@@ -176,7 +174,6 @@ function trigger(type: string, event: Tree, source: Tree): Trigger[] {
     source,
     names: properties.get('Queues').or(properties.get('Topics')).or(properties.get('Pattern', 'detail-type')),
     enabled: properties.get('Enabled'),
-    batchSize: properties.get('BatchSize'),
     batchWindow: properties.get('MaximumBatchingWindowInSeconds'),
     itemFailures: properties.get('FunctionResponseTypes'),
     retries: properties.get('MaximumRetryAttempts'),

@@ -6,7 +6,7 @@ import type { Repository } from '../repository.ts';
 import { Tree } from '../tree.ts';
 import { count, duration } from '../units.ts';
 import { LAMBDA_TOPICS, Stack } from './cloudformation.ts';
-import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SERVERLESS_MEMORY_MB, SERVERLESS_TIMEOUT_MS } from './defaults.ts';
+import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SERVERLESS_TIMEOUT_MS } from './defaults.ts';
 import { resolveIntrinsics, resourceId } from './intrinsics.ts';
 import { stagesOf } from './serverless-stage.ts';
 import { resolveVariables } from './serverless-variables.ts';
@@ -99,8 +99,6 @@ function functionOf(name: string, settings: Tree, provider: Tree, code: string, 
       format: 'serverless',
       at: settings.at,
       timeoutMs: inherited('timeout').factOr(duration, SERVERLESS_TIMEOUT_MS),
-      memoryMb: inherited('memorySize').factOr(count, SERVERLESS_MEMORY_MB),
-      reservedConcurrency: settings.get('reservedConcurrency').fact(count),
       deadLetter: onFailure.exists ? onFailure.at : undefined,
       environment: environmentOf([...provider.get('environment').entries, ...settings.get('environment').entries]),
       triggers,
@@ -119,7 +117,6 @@ function trigger(type: string, event: Tree): Trigger[] {
     source,
     names: topic.or(options.get('queue')).or(options.get('pattern', 'detail-type')),
     enabled: options.get('enabled'),
-    batchSize: options.get('batchSize'),
     batchWindow: options.get('maximumBatchingWindow').or(options.get('batchWindow')),
     itemFailures: options.get('functionResponseType'),
     retries: options.get('maximumRetryAttempts'),

@@ -2,7 +2,6 @@
 import type { Fact, GatewayRoute, Location, Queue, Trigger } from '../deployment.ts';
 import { Tree } from '../tree.ts';
 import { count, duration } from '../units.ts';
-import { QUEUE_BATCH_SIZE } from './defaults.ts';
 
 const KINDS: readonly (readonly [type: RegExp, kind: Trigger['kind'], broker?: string])[] = [
   [/sqs/i, 'queue', 'SQS'],
@@ -26,7 +25,6 @@ export interface EventSource {
   /** Topics, queues or event types within the source. */
   readonly names?: Tree;
   readonly enabled?: Tree;
-  readonly batchSize?: Tree;
   readonly batchWindow?: Tree;
   /** A boolean, or the function response types. */
   readonly itemFailures?: Tree;
@@ -39,7 +37,7 @@ export interface EventSource {
 /** The trigger for an event type, resource type, principal or ARN; none if it is switched off. */
 export function triggerOf(type: string, at: Location, settings: EventSource): Trigger[] {
   const none = new Tree(at);
-  const { source = none, names = none, batchSize = none, itemFailures = none } = settings;
+  const { source = none, names = none, itemFailures = none } = settings;
   if (settings.enabled?.text === 'false') return [];
   const name = type.startsWith('arn:') ? (type.split(':')[2] ?? '') : type;
   const [, kind = 'unresolved', broker] = KINDS.find(([pattern]) => pattern.test(name)) ?? [];
@@ -52,7 +50,6 @@ export function triggerOf(type: string, at: Location, settings: EventSource): Tr
     {
       ...common,
       remark: settings.remark,
-      batchSize: broker === 'SQS' ? batchSize.factOr(count, QUEUE_BATCH_SIZE) : batchSize.fact(count),
       batchWindowMs: settings.batchWindow?.fact(duration),
       reportsItemFailures: isKnown ? itemFailures.texts.some((text) => text === 'ReportBatchItemFailures' || text === 'true') : undefined,
       ...(kind === 'stream' && streamPolicy(broker, settings)),
@@ -76,9 +73,9 @@ function streamPolicy(broker: string | undefined, settings: EventSource): Pick<T
   return { retriesEnd: limits.length > 0 || (broker === 'Kafka' && keepsFailures !== false) ? undefined : false, keepsFailures };
 }
 
-/** A route of API Gateway, which serves TLS only. */
+/** A route of API Gateway. */
 export function apiRoute(backend: string, at: Location, path: string | undefined, timeoutMs: Fact<number>): GatewayRoute {
-  return { kind: 'api-gateway', name: 'API Gateway', at, path, backend, timeoutMs, tls: at };
+  return { kind: 'api-gateway', name: 'API Gateway', at, path, backend, timeoutMs };
 }
 
 /** Reads a redrive policy, given as an object or as JSON text. */

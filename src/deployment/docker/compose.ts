@@ -67,14 +67,12 @@ export function addService(repository: Repository, inventory: Inventory, merged:
   inventory.workloads.push({ workload, build, command: { words, at: service.get('command').at } });
 }
 
-/** Merges, honouring the tags `!reset` and `!override`. Environment files and volumes add up. */
+/** Merges, honouring the tags `!reset` and `!override`. Environment files add up. */
 function overlay(base: Tree, override: Tree): Tree {
   let merged = base.merge(override);
-  for (const key of ['env_file', 'volumes']) {
-    const added = override.get(key);
-    if (!added.exists || added.content.fields) continue;
-    merged = merged.with([key], Tree.of(added.at, [...base.get(key).oneOrMany, ...added.oneOrMany]));
-  }
+  const added = override.get('env_file');
+  if (added.exists && !added.content.fields)
+    merged = merged.with(['env_file'], Tree.of(added.at, [...base.get('env_file').oneOrMany, ...added.oneOrMany]));
   return withLongSyntax(
     merged.transform((tree) => {
       const { fields } = tree.content;
@@ -142,21 +140,12 @@ function workloadOf(repository: Repository, { name, service, variant, resolve }:
       service.get('deploy', 'mode').text === 'global'
         ? undefined
         : service.get('deploy', 'replicas').or(service.get('scale')).factOr(count, 1),
-    limits: {
-      cpu: limits.get('cpus').or(service.get('cpus')).fact(String),
-      memory: limits.get('memory').or(service.get('mem_limit')).fact(String),
-    },
+    limits: { memory: limits.get('memory').or(service.get('mem_limit')).fact(String) },
     probes: healthcheck ? [healthcheck] : [],
     stopSignal: service.get('stop_signal').fact(String),
     launch: launchOf(service.get('entrypoint'), service.get('command')),
     gracePeriodMs: service.get('stop_grace_period').factOr(duration, 10_000),
     environment: environmentOf([...fromFiles, ...service.get('environment').entries]),
     unresolvedEnvironment,
-    persistentVolume: service.get('volumes').items.find(isWritableVolume)?.at,
   };
-}
-
-function isWritableVolume(volume: Tree): boolean {
-  if (volume.get('source').exists) return volume.get('read_only').text !== 'true';
-  return volume.partialText.includes(':') && !volume.partialText.endsWith(':ro');
 }

@@ -122,7 +122,6 @@ function describeStage(stage: Stage, copied: readonly string[]): Dockerfile {
       healthcheck: stage.healthcheck,
       stopSignal: stage.stopSignal?.fact(String),
       launch: launchOf(stage.entrypoint, stage.cmd),
-      program: parts.flatMap((part) => part.items)[0]?.fact((text) => (/^[\w./-]+$/.test(text) ? baseName(text) : undefined)),
     },
   };
 }

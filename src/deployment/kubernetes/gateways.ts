@@ -28,7 +28,6 @@ export function ingressRoutes(ingress: Resource, all: readonly Resource[]): Gate
   const isNginx = controller.partialText.includes('nginx');
 
   function route(backend: Tree, host?: string, path?: Tree): GatewayRoute {
-    const certificate = spec.get('tls').items.find((entry) => coversHost(entry.get('hosts').texts, host));
     return {
       kind: 'ingress',
       name: ingress.deployedName,
@@ -37,8 +36,6 @@ export function ingressRoutes(ingress: Resource, all: readonly Resource[]): Gate
       path: path?.text,
       backend: backendHost(ingress, all, backend.get('service', 'name').or(backend.get('serviceName'))),
       timeoutMs: isNginx ? timeout.factOr(duration, NGINX_READ_TIMEOUT_MS) : routeTimeout(timeout),
-      tls: (certificate ?? annotation(/\/(?:certificate-arn|managed-certificates)$/))?.presence,
-      rateLimit: annotation(/\/(?:limit-rp[sm]|limit-connections|rate-limit-requests)$/)?.presence,
     };
   }
 
@@ -51,19 +48,9 @@ export function ingressRoutes(ingress: Resource, all: readonly Resource[]): Gate
   return fallback.presence ? [...routes, route(fallback)] : routes;
 }
 
-function coversHost(names: readonly string[], host = ''): boolean {
-  return names.length === 0 || names.includes(host) || names.includes(host.replace(/^[^.]+/, '*'));
-}
-
 /** One route for each match and backend of a Gateway API HTTPRoute. */
 export function httpRoutes(route: Resource, all: readonly Resource[]): GatewayRoute[] {
   const spec = route.tree.get('spec');
-  const listeners = spec.get('parentRefs').items.flatMap((parent) => {
-    const owner = { ...route, namespace: parent.get('namespace').text ?? route.namespace };
-    const section = parent.get('sectionName').text;
-    const offered = referenced(all, owner, 'Gateway', parent.get('name'))?.tree.get('spec', 'listeners').items ?? [];
-    return offered.filter((listener) => section === undefined || listener.get('name').text === section);
-  });
   return spec.get('rules').items.flatMap((rule) => {
     const paths = rule.get('matches').items.map((match) => match.get('path', 'value').text);
     return (paths.length > 0 ? paths : [undefined]).flatMap((path) =>
@@ -75,7 +62,6 @@ export function httpRoutes(route: Resource, all: readonly Resource[]): GatewayRo
         path,
         backend: backendHost(route, all, backend.get('name')),
         timeoutMs: routeTimeout(rule.get('timeouts', 'backendRequest')) ?? routeTimeout(rule.get('timeouts', 'request')),
-        tls: listeners.find((listener) => listener.get('protocol').text === 'HTTPS')?.at,
       })),
     );
   });

@@ -9,13 +9,9 @@ import type { Resource } from './resource.ts';
 import { hostsOf } from './workloads.ts';
 
 /** Adds the routes of a VirtualService: to the mesh, to its gateways, or to both. */
-export function readVirtualService(resource: Resource, all: readonly Resource[], inventory: Inventory): void {
+export function readVirtualService(resource: Resource, inventory: Inventory): void {
   const spec = resource.tree.get('spec');
   const gateways = spec.get('gateways').texts.map(baseName);
-  const tls = all
-    .filter(({ kind, name }) => kind === 'Gateway' && gateways.includes(name))
-    .flatMap(({ tree }) => tree.get('spec', 'servers').items)
-    .find((server) => server.get('tls', 'mode').presence)?.at;
   const hosts = spec.get('hosts').texts;
 
   for (const rule of spec.get('http').items) {
@@ -24,7 +20,7 @@ export function readVirtualService(resource: Resource, all: readonly Resource[],
       const route = { at: rule.at, ...match, timeoutMs: routeTimeout(rule.get('timeout')) };
       if (gateways.some((gateway) => gateway !== 'mesh')) {
         const name = resource.deployedName;
-        for (const backend of backends) inventory.routes.push({ ...route, kind: 'istio', name, host: hosts[0], backend, tls });
+        for (const backend of backends) inventory.routes.push({ ...route, kind: 'istio', name, host: hosts[0], backend });
       }
       if (gateways.length > 0 && !gateways.includes('mesh')) continue;
       inventory.meshRoutes.push(
@@ -81,7 +77,6 @@ export function meshDestination({ tree }: Resource): MeshDestination {
     at: tree.at,
     host: tree.get('spec', 'host').text ?? '?',
     outlierDetection: ejectsHosts(policy.get('outlierDetection')) ? policy.get('outlierDetection').presence : undefined,
-    connectionPool: policy.get('connectionPool').presence,
     retryBudget: policy.get('retryBudget').or(policy.get('connectionPool', 'http', 'maxRetries')).presence,
     tlsMode: policy.get('tls', 'mode').fact(String),
   };
@@ -109,8 +104,6 @@ export function meshAuthentication(all: readonly Resource[]): MeshAuthentication
     policies.filter((policy) => scopeOf(policy) === scope && modeOf(policy).value !== 'UNSET'),
   );
   return policies.map((policy) => ({
-    at: policy.tree.at,
-    scope: scopeOf(policy),
     mode: modeOf(policy),
     hosts: workloads
       .filter((workload) => byPrecedence.find((candidate) => applies(candidate, workload)) === policy)
@@ -118,7 +111,7 @@ export function meshAuthentication(all: readonly Resource[]): MeshAuthentication
   }));
 }
 
-function scopeOf({ tree, namespace }: Resource): MeshAuthentication['scope'] {
+function scopeOf({ tree, namespace }: Resource): 'mesh' | 'namespace' | 'workload' {
   if (tree.get('spec', 'selector').exists) return 'workload';
   return namespace === 'istio-system' ? 'mesh' : 'namespace';
 }

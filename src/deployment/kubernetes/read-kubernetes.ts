@@ -39,7 +39,7 @@ export function addResources(repository: Repository, inventory: Inventory, resou
       else repository.report('broken', tree.at, `The ${kind} ${resource.name} has no containers.`, ['workloads']);
     } else if (kind === 'Ingress') inventory.routes.push(...ingressRoutes(resource, all));
     else if (kind === 'HTTPRoute') inventory.routes.push(...httpRoutes(resource, all));
-    else if (kind === 'VirtualService') readVirtualService(resource, all, inventory);
+    else if (kind === 'VirtualService') readVirtualService(resource, inventory);
     else if (kind === 'DestinationRule') inventory.meshDestinations.push(meshDestination(resource));
     else reportMisspeltKind(repository, resource);
 

@@ -18,7 +18,6 @@ export function readWorkload(resource: Resource, all: readonly Resource[]): Decl
   const pod = podOf(resource).get('spec');
   const container = mainContainer(podOf(resource), resource.name);
   const limits = container.get('resources', 'limits');
-  const volume = pod.get('volumes').items.find((item) => item.get('persistentVolumeClaim').or(item.get('hostPath')).exists);
   const budget = attached(resource, all, 'PodDisruptionBudget').find((other) => selects(other.get('spec', 'selector'), resource));
   const workload: Workload = {
     name: resource.deployedName,
@@ -34,14 +33,13 @@ export function readWorkload(resource: Resource, all: readonly Resource[]): Decl
     replicas: WITHOUT_REPLICAS.has(kind) ? undefined : tree.get('spec', 'replicas').factOr(count, 1),
     autoscaler: autoscalerOf(resource, all),
     disruptionBudget: budget?.presence,
-    limits: { cpu: limits.get('cpu').fact(String), memory: limits.get('memory').fact(String) },
+    limits: { memory: limits.get('memory').fact(String) },
     probes: (['liveness', 'readiness', 'startup'] as const).flatMap((probe) => probeOf(probe, container) ?? []),
     stopSignal: container.get('lifecycle', 'stopSignal').fact(String),
     launch: launchOf(container.get('command'), container.get('args')),
     gracePeriodMs: pod.get('terminationGracePeriodSeconds').factOr(duration, 30_000),
     preStop: preStopOf(container.get('lifecycle', 'preStop')),
     ...readEnvironment(container, (name) => referenced(all, resource, 'ConfigMap', name)?.tree.get('data')),
-    persistentVolume: tree.get('spec', 'volumeClaimTemplates').presence ?? volume?.at,
   };
   const words = commandWords(container.get('command'), container.get('args'));
   return { workload, command: { words, at: container.get('args').or(container.get('command')).at } };
@@ -112,14 +110,7 @@ function autoscalerOf(workload: Resource, all: readonly Resource[]): Autoscaler 
 function probeOf(kind: Probe['kind'], container: Tree): Probe | undefined {
   const probe = container.get(`${kind}Probe`);
   if (probe.entries.length === 0 && !probe.isUnresolved) return undefined;
-  return {
-    kind,
-    at: probe.at,
-    ...mechanismOf(probe),
-    timeoutMs: probe.get('timeoutSeconds').factOr(duration, 1000),
-    periodMs: probe.get('periodSeconds').factOr(duration, 10_000),
-    failureThreshold: probe.get('failureThreshold').factOr(count, 3),
-  };
+  return { kind, at: probe.at, ...mechanismOf(probe) };
 }
 
 function mechanismOf(probe: Tree): Pick<Probe, 'mechanism' | 'path' | 'port'> {

@@ -1,7 +1,7 @@
 // Fly.io apps. Source: https://fly.io/docs/reference/configuration.
 import { directoryOf } from '../../base/directory-of.ts';
 import { commandWords, imageName, launchOf, requestPath } from '../container.ts';
-import type { Fact, Probe, Topic, Workload } from '../deployment.ts';
+import type { Probe, Topic, Workload } from '../deployment.ts';
 import { readDockerfile } from '../docker/dockerfile.ts';
 import { environmentOf } from '../environment.ts';
 import type { Command, DeclaredWorkload } from '../inventory.ts';
@@ -85,10 +85,7 @@ function workloadOf(config: Tree, group: string): Omit<Workload, 'at' | 'develop
     kind: 'process',
     hosts: app === undefined ? [] : [`${group}.process.${app}.internal`, ...domains.map((domain) => `${app}.${domain}`)],
     replicas: minimum ?? scaled,
-    limits: {
-      cpu: machine?.get('cpus').fact(String),
-      memory: machine?.get('memory').or(machine.get('memory_mb')).or(machine.get('size')).fact(String) ?? scaled,
-    },
+    limits: { memory: machine?.get('memory').or(machine.get('memory_mb')).or(machine.get('size')).fact(String) ?? scaled },
     // The checks of a service decide routing. Top-level checks only monitor.
     probes: [
       ...services.flatMap((service) => [
@@ -108,14 +105,10 @@ function workloadOf(config: Tree, group: string): Omit<Workload, 'at' | 'develop
     environment: environmentOf(config.get('env').entries),
     // Secrets are set outside the file.
     unresolvedEnvironment: [config.at],
-    persistentVolume: sections('mounts')[0]?.at,
   };
 }
 
 function probeOf(check: Tree, kind: Probe['kind'], mechanism: Probe['mechanism']): Probe {
-  const unset = { unresolved: 'left to the platform', at: check.at };
-  // Here a bare number is milliseconds.
-  const time = (key: string): Fact<number> => check.get(key).fact((text) => count(text) ?? duration(text)) ?? unset;
   const path = mechanism === 'http' ? check.get('path').factOr(requestPath, '/') : undefined;
-  return { kind, mechanism, path, at: check.at, timeoutMs: time('timeout'), periodMs: time('interval'), failureThreshold: unset };
+  return { kind, mechanism, path, at: check.at };
 }

@@ -1,4 +1,4 @@
-import { HTTP_API_TIMEOUT_MS, LAMBDA_MEMORY_MB, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS, VISIBILITY_TIMEOUT_MS } from '../aws/defaults.ts';
+import { HTTP_API_TIMEOUT_MS, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS, VISIBILITY_TIMEOUT_MS } from '../aws/defaults.ts';
 import { apiRoute, redriveOf, triggerOf } from '../aws/triggers.ts';
 import type { GatewayRoute, Queue, Trigger } from '../deployment.ts';
 import { environmentOf } from '../environment.ts';
@@ -49,7 +49,6 @@ export class AwsResources {
     const name = nameOf(instance, 'function_name');
     const uploaded = this.#target(body.get('s3_key'))?.body.get('source');
     const code = body.get('filename').text ?? uploaded?.text;
-    const concurrency = body.get('reserved_concurrent_executions');
     const routes = this.#routes(instance, name);
     return {
       code: code === undefined ? undefined : join(code.startsWith('/') ? '' : this.#root, code),
@@ -61,8 +60,6 @@ export class AwsResources {
         format: 'terraform',
         at: body.at,
         timeoutMs: body.get('timeout').factOr(duration, LAMBDA_TIMEOUT_MS),
-        memoryMb: body.get('memory_size').factOr(count, LAMBDA_MEMORY_MB),
-        reservedConcurrency: concurrency.text === '-1' ? undefined : concurrency.fact(count),
         deadLetter: this.#failureTarget(instance)?.at,
         environment: environmentOf(body.get('environment', 'variables').entries.filter(([, value]) => value.exists)),
         triggers: [...routes.map(({ at }): Trigger => ({ kind: 'http', at })), ...this.#triggers(instance)],
@@ -98,7 +95,6 @@ export class AwsResources {
         source,
         names: body.get('queues').or(body.get('topics')),
         enabled: body.get('enabled'),
-        batchSize: body.get('batch_size'),
         batchWindow: body.get('maximum_batching_window_in_seconds'),
         itemFailures: body.get('function_response_types'),
         retries: body.get('maximum_retry_attempts'),
@@ -140,7 +136,6 @@ export class AwsResources {
       visibilityTimeoutMs: body.get('visibility_timeout_seconds').factOr(duration, VISIBILITY_TIMEOUT_MS),
       ...redriveOf(this.#redrivePolicy(instance)),
       isDeadLetterQueue: this.#failureTargets.has(id),
-      ...(instance.disabled && { disabled: true }),
     };
   }
 }

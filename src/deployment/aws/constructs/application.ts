@@ -16,11 +16,9 @@ import { label, quantity, type Call, type Calls } from './calls.ts';
 interface FunctionSettings extends Pick<DeclaredFunction, 'code' | 'handler' | 'runtime'> {
   readonly name: string;
   readonly timeout: Tree;
-  readonly memory: Tree;
-  readonly concurrency: Tree;
   readonly onFailure: Tree;
   readonly environment: [string, Tree][];
-  readonly defaults: { readonly timeoutMs: number; readonly memoryMb: number };
+  readonly defaultTimeoutMs: number;
 }
 
 /** A function that later calls can add to. */
@@ -173,16 +171,14 @@ export class Application {
       this.#inventory.queues.push({ ...queue, isDeadLetterQueue: this.#failureTargets.has(queue.id) });
     }
     for (const fn of this.#functions) {
-      const { code, handler, runtime, routes, name, triggers, onFailure, defaults } = fn;
+      const { code, handler, runtime, routes, name, triggers, onFailure, defaultTimeoutMs } = fn;
       const hasDeadLetter = onFailure.content.reference !== undefined || (onFailure.text ?? 'false') !== 'false';
       const lambda = {
         name,
         ...(fn.isUnnamed && { isUnnamed: true }),
         format: this.#format,
         at: fn.call.at,
-        timeoutMs: quantity(fn.timeout).factOr(duration, defaults.timeoutMs),
-        memoryMb: quantity(fn.memory).factOr(count, defaults.memoryMb),
-        reservedConcurrency: fn.concurrency.fact(count),
+        timeoutMs: quantity(fn.timeout).factOr(duration, defaultTimeoutMs),
         deadLetter: hasDeadLetter ? onFailure.at : undefined,
         environment: environmentOf(fn.environment),
         triggers,

@@ -2,7 +2,7 @@
 import { directoryOf } from '../../../base/directory-of.ts';
 import { baseName } from '../../paths.ts';
 import { Tree } from '../../tree.ts';
-import { HTTP_API_TIMEOUT_MS, LAMBDA_MEMORY_MB, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS } from '../defaults.ts';
+import { HTTP_API_TIMEOUT_MS, LAMBDA_TIMEOUT_MS, REST_API_TIMEOUT_MS } from '../defaults.ts';
 import type { EventSource } from '../triggers.ts';
 import type { Application, FunctionDraft } from './application.ts';
 import { referenceTo, scopesOf, type Call } from './calls.ts';
@@ -57,15 +57,13 @@ function readFunction(app: Application, call: Call): void {
     ...codeOf(app, call),
     runtime: /Runtime\.([A-Z]+)/.exec(props.get('runtime').partialText)?.[1]?.toLowerCase() ?? language,
     timeout: props.get('timeout'),
-    memory: props.get('memorySize'),
-    concurrency: props.get('reservedConcurrentExecutions'),
     onFailure: props
       .get('deadLetterQueue')
       .or(props.get('onFailure'))
       .or(props.get('deadLetterTopic'))
       .or(props.get('deadLetterQueueEnabled')),
     environment: app.entries(props.get('environment'), `The environment of ${call.isUnnamed ? 'a function' : name}`, ['environment']),
-    defaults: { timeoutMs: LAMBDA_TIMEOUT_MS, memoryMb: LAMBDA_MEMORY_MB },
+    defaultTimeoutMs: LAMBDA_TIMEOUT_MS,
   });
   for (const source of props.get('events').oneOrMany) addEventSource(app, fn, call, source);
 }
@@ -116,7 +114,6 @@ export function cdkEventSource(source: Tree, props: Tree): EventSource {
   return {
     source,
     enabled: props.get('enabled'),
-    batchSize: props.get('batchSize'),
     batchWindow: props.get('maxBatchingWindow'),
     itemFailures: props.get('reportBatchItemFailures'),
     retries: props.get('retryAttempts'),

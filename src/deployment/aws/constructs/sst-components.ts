@@ -1,6 +1,6 @@
 // The `sst.aws` components of SST 3.
 import { Tree } from '../../tree.ts';
-import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SST_3_TIMEOUT_MS, SST_MEMORY_MB } from '../defaults.ts';
+import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SST_3_TIMEOUT_MS } from '../defaults.ts';
 import type { EventSource } from '../triggers.ts';
 import type { Application, FunctionDraft } from './application.ts';
 import { quantity, type Call } from './calls.ts';
@@ -52,10 +52,8 @@ function functionOf(app: Application, call: Call, definition: Tree, overrides: r
   const settings = new SstFunction(definition, [], [timeout, ...transforms(app, call, 'sst.aws.Function'), ...overrides]);
   const fn = app.addFunction(call, {
     ...settings.common(app, call, 'bundle'),
-    memory: settings.get('memory'),
-    concurrency: settings.get('concurrency', 'reserved'),
     onFailure: settings.get('transform', 'function', 'deadLetterConfig', 'targetArn'),
-    defaults: { timeoutMs: SST_3_TIMEOUT_MS, memoryMb: SST_MEMORY_MB },
+    defaultTimeoutMs: SST_3_TIMEOUT_MS,
   });
   if (settings.hasUrl) app.addTrigger(fn, call, 'http', {});
   return fn;
@@ -103,7 +101,6 @@ function eventSource(source: Tree, options: Tree): EventSource {
     source,
     names: options.get('pattern', 'detailType'),
     enabled: mapping.get('enabled'),
-    batchSize: mapping.get('batchSize').or(options.get('batch', 'size')),
     batchWindow: mapping.get('maximumBatchingWindowInSeconds').or(quantity(options.get('batch', 'window'))),
     itemFailures: mapping.get('functionResponseTypes').or(options.get('batch', 'partialResponses')),
     retries: mapping.get('maximumRetryAttempts'),

@@ -1,6 +1,6 @@
 // The constructs of SST 1 (`@serverless-stack/resources`) and SST 2 (`sst/constructs`).
 import { Tree } from '../../tree.ts';
-import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SST_2_TIMEOUT_MS, SST_MEMORY_MB } from '../defaults.ts';
+import { HTTP_API_TIMEOUT_MS, REST_API_TIMEOUT_MS, SST_2_TIMEOUT_MS } from '../defaults.ts';
 import type { EventSource } from '../triggers.ts';
 import type { Application, FunctionDraft } from './application.ts';
 import { referenceTo, scopesOf, type Call } from './calls.ts';
@@ -56,10 +56,8 @@ function functionOf(app: Application, call: Call, given: Tree): FunctionDraft | 
   const settings = new SstFunction(definition, [...ofConstruct, ...stackDefaults(app, call)]);
   const fn = app.addFunction(call, {
     ...settings.common(app, call, 'srcPath'),
-    memory: settings.get('memorySize'),
-    concurrency: settings.get('reservedConcurrentExecutions'),
     onFailure: settings.get('deadLetterQueue').or(settings.get('onFailure')).or(settings.get('deadLetterQueueEnabled')),
-    defaults: { timeoutMs: SST_2_TIMEOUT_MS, memoryMb: SST_MEMORY_MB },
+    defaultTimeoutMs: SST_2_TIMEOUT_MS,
   });
   if (settings.hasUrl) app.addTrigger(fn, call, 'http', {});
   for (const source of definition.get('events').items) addEventSource(app, fn, call, source);
