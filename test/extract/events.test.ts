@@ -149,27 +149,26 @@ describe('anchors of a call', () => {
     const text = 'api.go(a, { b },)';
     const { anchors, calleeSpan } = call(text);
     expect(text.slice(anchors.open, anchors.afterLast)).toBe('a, { b }');
-    expect(anchors).toMatchObject({ parenthesised: true, trailingComma: true });
+    expect(anchors).toMatchObject({ parenthesised: true });
     expect(text.slice(...calleeSpan)).toBe('api.go');
   });
 
   it('show an empty list and a missing one', () => {
-    expect(call('go( )').anchors).toMatchObject({ open: 3, afterLast: 3, parenthesised: true, trailingComma: false });
+    expect(call('go( )').anchors).toMatchObject({ open: 3, afterLast: 3, parenthesised: true });
     expect(call('new go').anchors).toMatchObject({ open: 6, afterLast: 6, parenthesised: false });
   });
 
-  it('show the statement and its indentation', () => {
+  it('show the statement', () => {
     const text = 'function f() {\n\t  const a = [\n    () => go(),\n  ];\n}';
     const { anchors } = call(text);
     expect(text.slice(anchors.statement, anchors.statement + 5)).toBe('const');
-    expect(anchors.indentation).toBe('\t  ');
   });
 
   it('show where a property goes in an object', () => {
     const text = 'const a = {\n  b: 1,\n};';
     const { facts } = read(text);
     expect(facts.values.find(({ kind }) => kind === 'object')).toMatchObject({
-      anchors: { open: 11, afterLast: 18, trailingComma: true, multiline: true },
+      anchors: { open: 11, afterLast: 18, multiline: true },
     });
   });
 

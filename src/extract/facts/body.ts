@@ -45,11 +45,8 @@ export interface CallAnchors {
   /** The offset after the comma that precedes the last argument, or `open` if there is no such comma. */
   readonly beforeLast: number;
   readonly parenthesised: boolean;
-  readonly trailingComma: boolean;
   /** The start of the statement that contains the call. */
   readonly statement: number;
-  /** The indentation of that statement's first line. */
-  readonly indentation: string;
 }
 
 /** An assignment, update or `delete`. A declaration's initialiser emits no event, but is listed in `BindingFacts.writes`. */
@@ -102,7 +99,6 @@ export interface AwaitEvent {
 export interface YieldEvent {
   readonly kind: 'yield';
   readonly value?: ValueId;
-  readonly delegate: boolean;
   readonly span: Span;
 }
 

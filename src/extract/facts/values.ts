@@ -79,7 +79,6 @@ export interface ObjectAnchors {
   readonly open: number;
   /** The end of the last member, or `open` if the object is empty. */
   readonly afterLast: number;
-  readonly trailingComma: boolean;
   /** True if the braces are on different lines. */
   readonly multiline: boolean;
 }

@@ -98,7 +98,7 @@ function calleeSpan(walk: Walk, node: ts.Expression, callee: ValueId): Span {
 
 /** `end` is used only for a call without parentheses, as the offset at which they could be inserted. */
 function anchorsOf(walk: Walk, args: ts.NodeArray<ts.Expression> | undefined, end: number): CallAnchors {
-  const { start: statement, indentation } = walk.currentStatementPlace();
+  const statement = walk.currentStatementStart();
   if (args === undefined) {
     return {
       open: end,
@@ -106,9 +106,7 @@ function anchorsOf(walk: Walk, args: ts.NodeArray<ts.Expression> | undefined, en
       afterFirst: end,
       beforeLast: end,
       parenthesised: false,
-      trailingComma: false,
       statement,
-      indentation,
     };
   }
   const last = args[args.length - 1];
@@ -118,8 +116,6 @@ function anchorsOf(walk: Walk, args: ts.NodeArray<ts.Expression> | undefined, en
     afterFirst: args[0]?.end ?? args.pos,
     beforeLast: last?.pos ?? args.pos,
     parenthesised: true,
-    trailingComma: args.hasTrailingComma,
     statement,
-    indentation,
   };
 }

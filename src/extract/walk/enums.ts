@@ -49,6 +49,6 @@ function earlierMember(name: string, before: readonly ObjectMember[]): ValueId |
 }
 
 function anchorsOf({ members }: ts.EnumDeclaration): ObjectAnchors {
-  const { pos: open, hasTrailingComma: trailingComma } = members;
-  return { open, afterLast: members[members.length - 1]?.end ?? open, trailingComma, multiline: true };
+  const open = members.pos;
+  return { open, afterLast: members[members.length - 1]?.end ?? open, multiline: true };
 }

@@ -28,7 +28,7 @@ export function visitNamespace(walk: Walk, node: ts.ModuleDeclaration): void {
     span,
   }));
   exports.length = outerExportCount;
-  const anchors = { open: body.pos, afterLast: body.pos, trailingComma: false, multiline: true };
+  const anchors = { open: body.pos, afterLast: body.pos, multiline: true };
   declareObject(walk, name, walk.add({ kind: 'object', span, members, anchors }));
   exportDeclared(walk, node);
 }

@@ -157,8 +157,7 @@ export function visitAwait(walk: Walk, node: ts.AwaitExpression): ValueId {
 
 export function visitYield(walk: Walk, node: ts.YieldExpression): ValueId {
   const span = walk.range(node.pos, node.end);
-  const delegate = node.asteriskToken !== undefined;
-  if (node.expression === undefined) walk.events.push({ kind: 'yield', delegate, span });
-  else walk.events.push({ kind: 'yield', value: walk.evaluate(node.expression, 'kept'), delegate, span });
+  if (node.expression === undefined) walk.events.push({ kind: 'yield', span });
+  else walk.events.push({ kind: 'yield', value: walk.evaluate(node.expression, 'kept'), span });
   return walk.add({ kind: 'unknown', span, what: 'yield' });
 }

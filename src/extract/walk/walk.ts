@@ -12,7 +12,7 @@ import type {
 import type { ts } from '../parse.ts';
 import type { Scan } from '../scan/scan.ts';
 import type { Binding, FunctionScope, Scope } from '../scopes.ts';
-import { lineOf, skipTrivia } from '../source-text.ts';
+import { skipTrivia } from '../source-text.ts';
 import { ThisContext, type ClassBuilder, type FunctionBuilder, type JumpTarget, type PendingFunction } from './builders.ts';
 import { Environment } from './environment.ts';
 import { Events } from './events.ts';
@@ -25,12 +25,6 @@ export type ValueUse = CallEvent['used'];
 export interface Visitors {
   readonly expressions: readonly (((walk: Walk, node: never, used: ValueUse) => ValueId) | undefined)[];
   readonly statements: readonly (((walk: Walk, node: never) => void) | undefined)[];
-}
-
-interface StatementPlace {
-  readonly start: number;
-  /** The leading white space of the line on which the statement starts. */
-  readonly indentation: string;
 }
 
 /** The state of the second pass, which evaluates the file's functions symbolically, one at a time. */
@@ -80,7 +74,7 @@ export class Walk {
 
   private readonly visitors: Visitors;
   private cachedStatement: ts.Node | undefined = undefined;
-  private statementPlace: StatementPlace = { start: 0, indentation: '' };
+  private statementStart = 0;
 
   constructor(file: ts.SourceFile, text: string, lineStarts: readonly number[], scan: Scan, visitors: Visitors) {
     this.statement = file;
@@ -133,22 +127,13 @@ export class Walk {
     return [start > end ? end : start, end];
   }
 
-  /** The start and indentation of the current statement, which fixes use to insert code. */
-  currentStatementPlace(): StatementPlace {
+  /** The start of the current statement, which fixes use to insert code. */
+  currentStatementStart(): number {
     if (this.cachedStatement !== this.statement) {
       this.cachedStatement = this.statement;
-      const start = skipTrivia(this.text, this.statement.pos);
-      this.statementPlace = { start, indentation: indentationBefore(this.text, start) ?? this.lineIndentation(start) };
+      this.statementStart = skipTrivia(this.text, this.statement.pos);
     }
-    return this.statementPlace;
-  }
-
-  /** The indentation of the line that contains `offset`. */
-  private lineIndentation(offset: number): string {
-    const lineStart = this.lineStarts[lineOf(this.lineStarts, offset)] ?? 0;
-    let end = lineStart;
-    while (isBlank(this.text.charCodeAt(end))) end++;
-    return this.text.slice(lineStart, end);
+    return this.statementStart;
   }
 }
 
@@ -162,18 +147,3 @@ export function visitEach<N, R>(walk: Walk, nodes: readonly N[], visit: (walk: W
 }
 
 const NO_RESULTS: readonly never[] = [];
-
-const spaces = Array.from({ length: 33 }, (_, count) => ' '.repeat(count));
-
-/** The white space between the start of the line and `start`. Undefined if other text precedes `start` on that line. */
-function indentationBefore(text: string, start: number): string | undefined {
-  let at = start;
-  while (text.charCodeAt(at - 1) === 32) at--;
-  if (start - at < spaces.length && (at === 0 || text.charCodeAt(at - 1) === 10)) return spaces[start - at];
-  while (isBlank(text.charCodeAt(at - 1))) at--;
-  return at === 0 || text.charCodeAt(at - 1) === 10 ? text.slice(at, start) : undefined;
-}
-
-function isBlank(code: number): boolean {
-  return code === 32 || code === 9;
-}
