@@ -8,17 +8,10 @@ import type { MessageId } from './messages.ts';
 const OMISSIONS: ReadonlySet<MessageId> = new Set(['call', 'letGo', 'client', 'wrapper', 'notInUrl', 'connectOnly']);
 
 /** `fix` is the advice for this site alone, as a sentence. `isShortened`: the duration of a shared helper would not fit here. */
-export function timeoutGroupOf(
-  { library, remedy, packageDirectory = '' }: DeadlineSite,
-  messageId: MessageId,
-  fix: string,
-  isShortened: boolean,
-): TimeoutGroup {
-  const group = { library: library.title, packageDirectory, ms: advisedMs(fix) };
-  if (!OMISSIONS.has(messageId) || remedy.written !== undefined) return group;
-  const caution = remedy.notes && { caution: remedy.notes.map(({ text }) => text).join(' ') };
-  if (remedy.special !== undefined) return { ...group, ...caution, ownFix: fix };
+export function timeoutGroupOf({ library, remedy }: DeadlineSite, messageId: MessageId, fix: string, isShortened: boolean): TimeoutGroup {
+  const group = { library: library.title, ms: advisedMs(fix) };
+  if (!OMISSIONS.has(messageId) || remedy.written !== undefined || remedy.special !== undefined) return group;
   const hasHelper = !isShortened && sharedTimeouts.some(({ name }) => name === library.title);
-  const helper = `one helper with a timeout, which \`fallacies explain ${library.title}\` prints.`;
-  return { ...group, ...caution, ...(hasHelper ? { fix: `Use ${helper}`, helper: `Or use ${helper}` } : { fix }) };
+  const helper = `Or use one helper with a timeout, which \`fallacies explain ${library.title}\` prints.`;
+  return hasHelper ? { ...group, helper } : group;
 }
