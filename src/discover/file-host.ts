@@ -210,8 +210,8 @@ function stamp(place: string): string {
 }
 
 /** Every file that is not ignored; links are not followed. */
-export function* walk(directories: { open(directory: string): Directory | undefined }, from = ''): Generator<string> {
-  const pending = [from];
+export function* walk(directories: { open(directory: string): Directory | undefined }): Generator<string> {
+  const pending = [''];
   for (let current = pending.pop(); current !== undefined; current = pending.pop()) {
     const directory = directories.open(current);
     if (directory?.path !== current) continue;

@@ -10,8 +10,6 @@ interface Position {
 /** A range in which an `eslint-disable` comment suppresses one of our rules. */
 export interface DisabledRange {
   readonly rule: string;
-  /** False: the comment names no rule, and disables all. */
-  readonly isNamed: boolean;
   readonly start: Position;
   end: Position;
 }
@@ -42,10 +40,10 @@ export function disabledRanges(sourceCode: LintContext['sourceCode'], rules: rea
       if (kind === 'enable') {
         for (const range of ranges) if (range.rule === rule && range.end === END_OF_FILE) range.end = loc.start;
       } else if (kind === 'disable') {
-        ranges.push({ rule, isNamed, start: loc.start, end: END_OF_FILE });
+        ranges.push({ rule, start: loc.start, end: END_OF_FILE });
       } else {
         const line = kind === 'disable-line' ? loc.start.line : loc.end.line + 1;
-        ranges.push({ rule, isNamed, start: { line, column: 0 }, end: { line: line + 1, column: 0 } });
+        ranges.push({ rule, start: { line, column: 0 }, end: { line: line + 1, column: 0 } });
       }
     }
   }

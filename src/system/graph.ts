@@ -19,7 +19,7 @@ export function requestsOf(connections: readonly Connection[], services: readonl
       .map((call) => {
         const waiters = from.entries.filter(({ waitsFor }) => waitsFor.has(call));
         const routes = [...new Set([undefined, ...waiters].flatMap((entry) => routesCalled(call, entry, from, to.entries) ?? []))];
-        return { from, to, call, routes: isAmbiguous(call, routes) ? [] : routes };
+        return { from, call, routes: isAmbiguous(call, routes) ? [] : routes };
       });
   });
 }

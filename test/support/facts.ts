@@ -138,7 +138,6 @@ export const fanOut = (some: Partial<FanOut>): FanOut => ({
   what: 'Promise.all',
   collection: 'each element of keys',
   call: { location: at(3), callee: 'files.delete', library: axios },
-  others: 0,
   size: { kind: 'unbounded', why: 'callers make keys as long as they like' },
   related: [{ location: at(3), message: 'calls files.delete' }],
   ...some,
@@ -168,7 +167,6 @@ export const livenessCheck = (some: Partial<LivenessCheck>): LivenessCheck => ({
   route: '/livez',
   known: { by: 'path' },
   checks: { kind: 'dependency', callee: 'pool.query', reaches: { callee: 'pool.query', library: { id: 'pg', title: 'pg' } } },
-  others: 0,
   related: [{ location: at(3), message: 'answers /livez' }],
   ...some,
 });

@@ -72,14 +72,9 @@ export function sourcesOf(unit: Facts, start: Start, query: BackwardFlow & Parti
 }
 
 /** The calls whose results flow into the start, outermost first. */
-export function callsBehind(
-  unit: Facts,
-  start: Start,
-  flow: BackwardFlow,
-): { readonly calls: readonly CallEvent[]; readonly truncated: boolean } {
-  const { values, truncated } = sourcesOf(unit, start, flow);
-  const calls = values.flatMap((value) => (value.kind === 'result' ? (unit.facts.calls[value.call] ?? []) : []));
-  return { calls, truncated };
+export function callsBehind(unit: Facts, start: Start, flow: BackwardFlow): readonly CallEvent[] {
+  const { values } = sourcesOf(unit, start, flow);
+  return values.flatMap((value) => (value.kind === 'result' ? (unit.facts.calls[value.call] ?? []) : []));
 }
 
 /** {@link flowsFrom} across functions and files: `across` names the edges into callers and callees, which are taken first. */

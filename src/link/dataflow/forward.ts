@@ -47,8 +47,6 @@ export interface ForwardSlice {
   readonly uses: readonly Use[];
   /** The uses at which the flow ends. */
   readonly ends: readonly Use[];
-  /** The depth limit may have hidden further ones. */
-  readonly truncated: boolean;
 }
 
 /** Everything that the start flows into. */
@@ -56,7 +54,7 @@ export function forwardSlice(program: Program, unit: FileUnit, start: Start, flo
   const index = usesOf(program, unit);
   const uses: Use[] = [];
   const ends: Use[] = [];
-  const { visited, truncated } = search(startsOf(start), {
+  const { visited } = search(startsOf(start), {
     order: 'breadth-first',
     maxDepth: flow.maxDepth,
     next: (id) =>
@@ -67,7 +65,7 @@ export function forwardSlice(program: Program, unit: FileUnit, start: Start, flo
         return next;
       }),
   });
-  return { ids: new Set(visited), uses, ends, truncated };
+  return { ids: new Set(visited), uses, ends };
 }
 
 const lastAliasesIn = defineLocalQuery<Uses, [], Map<ValueId, ValueId>>(() => new Map());

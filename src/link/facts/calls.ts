@@ -21,8 +21,6 @@ export interface FanOut {
   readonly pooled?: true;
   /** The source of the list seems to limit it, to a number that the code does not show. */
   readonly likelyShort?: true;
-  /** The number of other remote calls for each element. */
-  readonly others: number;
   /** 'bounded': the collection's size or a limiter caps the concurrency. `unseen`: no cap was found, but the list may be short. */
   readonly size:
     | { readonly kind: 'bounded'; readonly by: string }

@@ -20,8 +20,6 @@ export interface LivenessCheck {
     | { readonly kind: 'nothing' }
     | { readonly kind: 'dependency'; readonly callee: string; readonly reaches: { readonly callee: string; readonly library: LibraryRef } }
     | Unknown;
-  /** The number of other calls in the handler that lead to dependencies. */
-  readonly others: number;
   readonly related: readonly Related[];
 }
 

@@ -25,7 +25,7 @@ export function middlewareOf(program: Program, unit: FileUnit, entry: Entry): re
 export function attachedCalls(unit: FileUnit, entry: Entry): readonly CallEvent[] {
   const mounted = unit.callsIn(entry.call?.function).filter((call) => isMountedBefore(unit, { call, what: calleeText(unit, call) }, entry));
   const given = [...mounted, ...(entry.call ? [entry.call] : [])].flatMap((call) => argumentIds(call));
-  return callsBehind(unit, [...attachedTo(unit, entry), ...given], { edges: ['argument', 'array', 'property'] }).calls;
+  return callsBehind(unit, [...attachedTo(unit, entry), ...given], { edges: ['argument', 'array', 'property'] });
 }
 
 function attachedTo(unit: FileUnit, { call, what }: Entry): readonly ValueId[] {

@@ -179,7 +179,7 @@ class Calculator {
 
   /** An environment variable, or an argument that no caller passes. */
   #isUnset(ref: Ref): boolean {
-    const { calls } = callsBehind(ref.unit, ref.id, { edges: ['argument'] });
+    const calls = callsBehind(ref.unit, ref.id, { edges: ['argument'] });
     if (calls.some((call) => settingReadBy({ ...ref, call }) !== undefined)) return true;
     const value = this.#program.evaluate(ref);
     if (value.is === 'parameter') return passedValues(this.#program, value).length === 0 && argumentsFor(this.#program, ref).length === 0;
@@ -202,7 +202,7 @@ const schemaDefaults = defineQuery(
         const schemas = unit.facts.values
           .flatMap((_, id) => literalProperties(unit, id))
           .flatMap(({ key, value }) => (key === name ? value : []));
-        const defaults = callsBehind(unit, schemas, { edges: ['receiver'] }).calls.filter((call) => unit.callName(call) === 'default');
+        const defaults = callsBehind(unit, schemas, { edges: ['receiver'] }).filter((call) => unit.callName(call) === 'default');
         return defaults.map((call) => ({ unit, id: argumentId(call, 0) }));
       }),
   { variant: (_program, _from, name) => name },

@@ -57,7 +57,7 @@ export function failedWorkAt(unit: FileUnit, call: CallEvent): readonly CallEven
   const region = enclosing(unit, call).find(isCatchClause)?.region;
   if (region?.kind === 'try') return callsInBlock(region.block);
   const outer = unit.passedTo(call.function)?.call;
-  if (unit.callName(outer) === 'catch') return callsBehind(unit, outer?.result, { edges: ['receiver'] }).calls.slice(1);
+  if (unit.callName(outer) === 'catch') return callsBehind(unit, outer?.result, { edges: ['receiver'] }).slice(1);
   const flags = enclosing(unit, call)
     .flatMap((arm) => guardOfArm(arm) ?? [])
     .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
@@ -65,7 +65,7 @@ export function failedWorkAt(unit: FileUnit, call: CallEvent): readonly CallEven
       [unit.identifier(value) ?? '', ...variableNamesOf(unit, value)].some((name) => (truth ? FAILURE_FLAG : SUCCESS_FLAG).test(name)),
     )
     .map(({ value }) => value);
-  return callsBehind(unit, flags, { edges: [...ALIAS, 'member'] }).calls;
+  return callsBehind(unit, flags, { edges: [...ALIAS, 'member'] });
 }
 
 /** The handler's own call that leads to the side effect. */

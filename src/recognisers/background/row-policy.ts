@@ -117,7 +117,7 @@ function mayPostpone(name: string, poll: TableStatement, onFailure: readonly Tab
 function readsRaisedCounter(program: Program, { unit, id }: Ref): boolean {
   const counters = madeOf(unit, [id]).filter((one) => ATTEMPT_COLUMN.test(unit.identifier(one) ?? ''));
   return callsBehind(unit, counters, { edges: [...ALIAS, 'member', 'element'] })
-    .calls.flatMap((call) => statementsReached(program, { unit, call }, 1))
+    .flatMap((call) => statementsReached(program, { unit, call }, 1))
     .some(raisesCounter);
 }
 

@@ -73,7 +73,6 @@ function siteOf(program: Program, unit: FileUnit, gathering: Gathering, started:
     queried ??
     (shown && {
       ...describeFanOut(program, unit, gathering, started, shown),
-      others: waited.length - 1,
       size,
       ...(isBoundedBySource(unit, started, size) && { likelyShort: true }),
     })
@@ -98,7 +97,7 @@ function queryFanOutOf(program: Program, unit: FileUnit, gathering: Gathering, s
     countsTowardsFanOut(one) && takesConnection(one) && limiterOf(program, one, gathering.ref) === undefined;
   const queries = started.all().filter(isUnlimited);
   const shown = firstFeasible(program, queries, 'any', isUnlimited);
-  return shown && { ...describeFanOut(program, unit, gathering, started, shown), others: queries.length - 1, size, pooled: true };
+  return shown && { ...describeFanOut(program, unit, gathering, started, shown), size, pooled: true };
 }
 
 function describeFanOut(
@@ -107,7 +106,7 @@ function describeFanOut(
   gathering: Gathering,
   started: PerElementCalls,
   shown: Outgoing,
-): Omit<FanOut, 'others' | 'size'> {
+): Omit<FanOut, 'size'> {
   const list = 'loop' in started.over ? undefined : valueName(unit, started.over.collection);
   return {
     location: locate(unit, gathering.ref.call.span),

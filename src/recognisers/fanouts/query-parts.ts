@@ -7,7 +7,7 @@ import { textOf } from '../../link/values/index.ts';
 
 /** The earlier calls of a chain, nearest first: `.from(users)` and `db.select()` for `db.select().from(users).execute()`. */
 export function earlierCallsInChain(unit: FileUnit, call: CallEvent): readonly CallEvent[] {
-  return callsBehind(unit, call.result, { edges: ['receiver'] }).calls.slice(1);
+  return callsBehind(unit, call.result, { edges: ['receiver'] }).slice(1);
 }
 
 /** The value of `where` in an object of query options. */

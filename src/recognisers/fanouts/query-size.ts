@@ -187,7 +187,7 @@ function filtersByUser(unit: FileUnit, call: CallEvent, given: readonly ValueId[
 
 /** `eq(notes.userId, id)`, alone or among the conditions of `and(…)`. */
 function hasUserEquality(unit: FileUnit, condition: ValueId): boolean {
-  const { calls } = callsBehind(unit, condition, {
+  const calls = callsBehind(unit, condition, {
     edges: ['argument'],
     barrier: (_, id) => unit.callName(unit.callOf(id)) !== 'and',
   });

@@ -192,7 +192,7 @@ function callsTimedAsOperands(program: Program, unit: FileUnit, id: FunctionId):
       : [];
     const inputs = [...bounded, ...joined, ...concurrentInputs(unit, call)];
     if (inputs.length === 0) continue;
-    const { calls } = callsBehind(unit, inputs, {
+    const calls = callsBehind(unit, inputs, {
       edges: ['receiver', 'awaited', 'array', 'choice', 'merge'],
       maxDepth: limits.latency.awaitedValue,
     });

@@ -123,7 +123,7 @@ function siteOf(
 ): LivenessCheck {
   const route = locate(unit, entry.span);
   const [first, ...others] = dependencies;
-  const base = { route: path, known, others: others.length };
+  const base = { route: path, known };
   if (first === undefined) return { ...base, location: route, checks: unknown ?? { kind: 'nothing' }, related: [] };
   const { at, found } = first;
   const elsewhere = at.unit !== unit;

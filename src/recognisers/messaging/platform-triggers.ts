@@ -23,7 +23,7 @@ export function triggeredTasksIn(program: Program, unit: FileUnit): readonly Wor
 
 /** Any call of the chain may take the options: `runWith(options).firestore.document(path).onWrite(run)`. */
 function optionOf(program: Program, { unit, call }: CallRef, { options }: TriggerFacts): Abstract {
-  const chain = [call, ...callsBehind(unit, [call.callee], { edges: ['member', 'callee'] }).calls];
+  const chain = [call, ...callsBehind(unit, [call.callee], { edges: ['member', 'callee'] })];
   const values = chain
     .flatMap(({ arguments: [first] }) => (first === undefined || unit.value(first.value)?.kind === 'template' ? [] : [first.value]))
     .map((id) => program.evaluate({ unit, id }))

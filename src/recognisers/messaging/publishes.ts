@@ -137,7 +137,7 @@ export function sendingCall(ref: CallRef, publish: BrokerFacts['publish']): Call
   if (publish?.sentBy === undefined) return undefined;
   const { unit } = ref;
   const found = methodCalls(unit, publish.sentBy).find(({ object }) =>
-    callsBehind(unit, [object], { edges: ['receiver'] }).calls.includes(ref.call),
+    callsBehind(unit, [object], { edges: ['receiver'] }).includes(ref.call),
   );
   return found && { ...ref, call: found.call };
 }

@@ -158,7 +158,7 @@ function isAlwaysTruthy(program: Program, unit: FileUnit, id: ValueId): boolean 
 }
 
 function decidingCalls(ref: CallRef): readonly CallRef[] {
-  const { calls } = callsBehind(ref.unit, [...testsAt(ref), ...dataOf(ref)], { edges: DATA });
+  const calls = callsBehind(ref.unit, [...testsAt(ref), ...dataOf(ref)], { edges: DATA });
   return calls.filter((call) => call !== ref.call).map((call) => ({ ...ref, call }));
 }
 

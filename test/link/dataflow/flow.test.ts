@@ -78,7 +78,7 @@ describe('backward flow', () => {
     const { text, unit, sink } = analyse('const y = a(1); sink([y, b(2), y])');
     const { values } = sourcesOf(unit, sink, { edges: everyEdge, matches: ({ kind }) => kind === 'constant' });
     expect(values).toMatchObject([{ value: 1 }, { value: 2 }]);
-    expect(callsBehind(unit, sink, { edges: ['array'] }).calls.map(({ span }) => text.slice(...span))).toEqual(['a(1)', 'b(2)']);
+    expect(callsBehind(unit, sink, { edges: ['array'] }).map(({ span }) => text.slice(...span))).toEqual(['a(1)', 'b(2)']);
   });
 
   it('finds the root of an access path', () => {

@@ -66,7 +66,7 @@ function inChain(program: Program, calls: readonly CallRef[]): Disjunction {
 /** `or(eq(cards.id, id), eq(cards.version, version))`. */
 function inExpressions(ref: CallRef): readonly Disjunction[] {
   return callsBehind(ref.unit, argumentIds(ref.call), { edges: ['argument'] })
-    .calls.filter((call) => ref.unit.callName(call) === 'or')
+    .filter((call) => ref.unit.callName(call) === 'or')
     .map((call) => argumentIds(call).map((id) => namesOf(comparedIn(ref, id))));
 }
 

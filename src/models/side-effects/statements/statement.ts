@@ -304,8 +304,8 @@ export function comparedIn(ref: Omit<Ref, 'id'>, id: ValueId): readonly Statemen
     },
     barrier: (value) => value.kind === 'result' && columnOf(ref.unit.call(value.call)) !== undefined,
   });
-  const negation = negationAmong(nested.calls.map((call) => ref.unit.callName(call)));
-  return nested.calls.flatMap((call) => {
+  const negation = negationAmong(nested.map((call) => ref.unit.callName(call)));
+  return nested.flatMap((call) => {
     const name = columnOf(call);
     const compared = call.arguments[1];
     return name === undefined

@@ -9,7 +9,7 @@ import { literalText } from '../code/values.ts';
 
 /** Matches the result of `await redlock.acquire(…)`. The store decides who holds that lock; the handle's expiry is only an estimate. */
 export function isLibraryLockHandle(program: Program, unit: FileUnit, id: ValueId): boolean {
-  return callsBehind(unit, id, { edges: ALIAS }).calls.some((call) => callsLibrary(program, unit, call, 'lock'));
+  return callsBehind(unit, id, { edges: ALIAS }).some((call) => callsLibrary(program, unit, call, 'lock'));
 }
 
 /** Whether the row was read from a table of locks, as a query's result or in its callback: `findOne(filter, (error, row) => …)`. */
@@ -25,7 +25,7 @@ export function isFromLockTable(program: Program, unit: FileUnit, row: ValueId):
 /** Matches `query('SELECT … FROM leases')`, `knex('job_locks').first()` and `db.collection(names.LOCKS).findOne()`. */
 function queriesLockTable(program: Program, unit: FileUnit, call: CallEvent): boolean {
   if (argumentsFrom(program, { unit, call }, 0).some((argument) => FROM_LOCK_TABLE.test(sqlText(argument) ?? ''))) return true;
-  return callsBehind(unit, call.callee, { edges: ['member', 'callee'] }).calls.some((earlierCall) => {
+  return callsBehind(unit, call.callee, { edges: ['member', 'callee'] }).some((earlierCall) => {
     const table = argumentId(earlierCall, 0);
     return LOCK_TABLE.test(literalText(unit, table) ?? unit.identifier(table) ?? '');
   });

@@ -35,7 +35,7 @@ export function isNeverSubscribed({ unit, call }: CallRef): boolean {
 export const awaitsOneReply = defineQuery(
   (program: Program, { unit: home, call: sent }: CallRef): boolean => {
     if (isNamedAsStream(home.callName(sent))) return false;
-    const { calls: sources } = callsBehind(home, argumentIds(sent), { edges: ['receiver'] });
+    const sources = callsBehind(home, argumentIds(sent), { edges: ['receiver'] });
     if (sources.some((call) => isOfRxjs({ unit: home, call })) || mayLimitAllCalls(program, program.binder.packageOf(home.path)))
       return false;
     // Without metadata, the options come second.

@@ -14,7 +14,7 @@ export const PROMISE_METHODS: readonly string[] = ['then', 'catch', 'finally'];
 
 /** The calls that build a promise, last link first: `then` and `load` of `load().then(use)`. */
 export function promiseChain(unit: FileUnit, promise: ValueId): readonly CallEvent[] {
-  return callsBehind(unit, promise, { edges: ['receiver'] }).calls;
+  return callsBehind(unit, promise, { edges: ['receiver'] });
 }
 
 /** The links after the last `.catch` that recovers: `then` of `load().catch(() => []).then(save)`. */

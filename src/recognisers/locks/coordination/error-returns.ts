@@ -55,7 +55,7 @@ function isErrorValue(program: Program, unit: FileUnit, id: ValueId): boolean {
 
 /** `response.status(404).json(…)`, `response.sendStatus(403)`, `Response.json({ error })`. */
 function sendsErrorResponse(program: Program, unit: FileUnit, call: CallEvent): boolean {
-  const chain = callsBehind(unit, call.result, { edges: ['receiver'] }).calls;
+  const chain = callsBehind(unit, call.result, { edges: ['receiver'] });
   return chain.flatMap(argumentIds).some((id) => isErrorStatus(program, unit, id) || isErrorBody(unit, id));
 }
 

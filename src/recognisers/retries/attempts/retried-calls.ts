@@ -82,5 +82,5 @@ export function sourceCallsOf(unit: FileUnit, id: ValueId | undefined): readonly
       const call = callDeliveringTo(unit, value);
       return call && [call.result];
     },
-  }).calls;
+  });
 }

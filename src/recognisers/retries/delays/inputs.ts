@@ -52,7 +52,7 @@ export function isFixedSetting(context: ShapeContext, ref: Ref): boolean {
   if (call === undefined) return false;
   const name = calleeText(ref.unit, call);
   if (!SETTINGS_SOURCE.test(name) && !SETTINGS_CONVERSION.test(name)) return false;
-  const chain = callsBehind(ref.unit, call.result, { edges: ['member', 'callee'] }).calls;
+  const chain = callsBehind(ref.unit, call.result, { edges: ['member', 'callee'] });
   return chain
     .flatMap((link) => link.arguments)
     .every(({ value: id }) => {

@@ -37,7 +37,7 @@ function callsBehindRequest(unit: FileUnit, call: CallEvent): readonly CallEvent
       value.kind === 'object'
         ? value.members.flatMap((one) => ('value' in one && !(one.kind === 'property' && CREDENTIAL_OPTION.test(one.key)) ? one.value : []))
         : undefined,
-  }).calls;
+  });
 }
 
 /** The call itself, or the remote calls of a project function. */

@@ -67,8 +67,7 @@ function followsCounter(unit: FileUnit, region: LoopRegion, index: ValueId, coun
   const value = unit.value(index);
   if (value?.kind !== 'binary') return variableReadBy(unit, index) === counter;
   const follows = (id: ValueId): boolean => followsCounter(unit, region, id, counter);
-  const isFixed = (id: ValueId): boolean =>
-    !callsBehind(unit, id, { edges: EXPRESSION }).calls.some(({ span }) => contains(region.span, span));
+  const isFixed = (id: ValueId): boolean => !callsBehind(unit, id, { edges: EXPRESSION }).some(({ span }) => contains(region.span, span));
   if (value.operator === '%') return listsCountedBy(unit, index, '%').length > 0 && follows(value.left);
   return value.operator === '+' && ((follows(value.left) && isFixed(value.right)) || (follows(value.right) && isFixed(value.left)));
 }
@@ -108,7 +107,7 @@ export function untriedTarget(
     const tried = unit.receiverId(call);
     if (tried === undefined || !lastsThroughLoop(loop, tried)) return [];
     return callsBehind(unit, argumentIds(call), { edges: [...ALIAS, 'member'] })
-      .calls.filter(({ span, result }) => contains(loop.region.span, span) && isPartOf(unit, inputs, result))
+      .filter(({ span, result }) => contains(loop.region.span, span) && isPartOf(unit, inputs, result))
       .map((picker) => ({ call, tried, picker }));
   });
   const movesOn = (path: Path): boolean => notes.some((note) => runsOn(loop, path, note.call) && avoidsTried(program, loop, path, note));

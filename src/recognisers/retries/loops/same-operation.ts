@@ -198,7 +198,7 @@ function isFromCallbackParameter(unit: FileUnit, id: ValueId): boolean {
 
 /** `Math.random() < 0.5 ? primary : replica` balances the load, and the request stays the same. */
 function isRandomCondition(program: Program, unit: FileUnit, id: ValueId): boolean {
-  return callsFlowingInto(unit, id, { edges: ['binary'] }).calls.some((call) => isOperation(program, { unit, call }, 'random'));
+  return callsFlowingInto(unit, id, { edges: ['binary'] }).some((call) => isOperation(program, { unit, call }, 'random'));
 }
 
 /** `firstPort + n` is another port. In contrast, `n + 1` is still the counter and `timeout + 100 * n` is only a longer timeout. */

@@ -56,7 +56,7 @@ function reportsMiss(program: Program, { unit, call: use }: CallRef, write: Reac
   if (!isWriteBesideUse || callee.library.category !== 'database') return false;
   const mayHideFailure = isInCatch(unit, use) || enclosingTries(unit, ref.call).some((region) => region.catch !== undefined);
   const guards = guardsOf(functionBody(unit, use.function), use).flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted));
-  const testsResult = guards.some(({ value }) => callsBehind(unit, value, { edges: EXPRESSION }).calls.includes(ref.call));
+  const testsResult = guards.some(({ value }) => callsBehind(unit, value, { edges: EXPRESSION }).includes(ref.call));
   const testsFailure = guards.some(({ value, truth }) => outcomeOfTest(program, unit, value, truth)?.kind === 'failed');
   return !mayHideFailure && testsResult && !testsFailure && callsRejectedBy(program, claimOf(program, write)).length > 0;
 }
@@ -67,7 +67,7 @@ function picksRowAgain(program: Program, { effect: write, hops: [claim] }: Reach
   const { unit, call } = claim;
   const loop = enclosing(unit, call).findLast(({ region }) => region.kind === 'loop')?.region;
   const inputs = callsBehind(unit, argumentIds(call), { edges: [...EXPRESSION, ...OBJECT] })
-    .calls.filter((input) => input.function === call.function && (loop === undefined || contains(loop.span, input.span)))
+    .filter((input) => input.function === call.function && (loop === undefined || contains(loop.span, input.span)))
     .map((input) => ({ unit, call: input }));
   const { effects } = sideEffectsOfCalls(program, inputs);
   const reads = effects.filter(({ effect }) => effect.operation === 'read' && mayBeSameStore(effect.resource, write.resource));
