@@ -19,6 +19,7 @@ import { exitsOf } from '../ir/exits.ts';
 import { literalAt } from '../ir/literals.ts';
 import { isNegation } from '../ir/negation.ts';
 import { rootOf } from '../ir/operands.ts';
+import { logical, not } from '../ir/truth.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { limits } from '../query/limits.ts';
 import { defineQuery } from '../query/query.ts';
@@ -59,7 +60,7 @@ export function inProduction(program: Program, unit: FileUnit, test: ValueId, ev
     if (value?.kind === 'binary') return compared(program, unit, value, evidence);
     if (value?.kind !== 'choice') return byDefinition(program, unit, id, evidence);
     const parts = value.options.map((option) => truthAt(option, depth));
-    return joined(value.operator, parts);
+    return value.operator === '&&' || value.operator === '||' ? logical(value.operator, parts) : undefined;
   };
   return truthAt(test, 0);
 }
@@ -92,17 +93,6 @@ const definitionInProduction = defineQuery(
   (program: Program, unit: FileUnit, id: ValueId, evidence: Evidence): boolean | undefined => inProduction(program, unit, id, evidence),
   { initial: undefined, variant: (_program, _unit, id, evidence) => [id, evidence].join() },
 );
-
-function not(truth: boolean | undefined): boolean | undefined {
-  return truth === undefined ? undefined : !truth;
-}
-
-function joined(operator: string, parts: readonly (boolean | undefined)[]): boolean | undefined {
-  if (operator !== '&&' && operator !== '||') return undefined;
-  const deciding = operator === '||';
-  if (parts.includes(deciding)) return deciding;
-  return parts.includes(undefined) ? undefined : !deciding;
-}
 
 function compared(program: Program, unit: FileUnit, test: Extract<Value, { kind: 'binary' }>, evidence: Evidence): boolean | undefined {
   const { operator, left, right } = test;

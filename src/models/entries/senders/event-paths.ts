@@ -2,7 +2,18 @@
 import { stateSenders } from '../../../catalog/index.ts';
 import { flowsFromRef, foldOperands, madeOf, sourcesOf } from '../../../link/dataflow/index.ts';
 import { CUSTOM_DATA, ENDED_STATUS, EVENT_NAME_FIELD, LAST_REPORT, tokenise } from '../../../link/heuristics/index.ts';
-import { argumentId, arrayElements, callsUpTo, innerBlocks, isExit, isNegation, isRegion } from '../../../link/ir/index.ts';
+import {
+  argumentId,
+  arrayElements,
+  callsUpTo,
+  innerBlocks,
+  isExit,
+  isNegation,
+  isRegion,
+  logical,
+  not,
+  type Truth,
+} from '../../../link/ir/index.ts';
 import { ALIAS, nodesIn, presentIds, sameValue, truthThatEntersThen } from '../../../link/ir/index.ts';
 import type { Block, CallEvent, Edges, FileUnit, FunctionFacts, Node, ValueId } from '../../../link/ir/index.ts';
 import { defineLocalQuery, defineQuery, limits } from '../../../link/query/index.ts';
@@ -135,8 +146,8 @@ function truthFor(handling: Handling, test: ValueId): Truth {
   const { unit } = handling;
   return foldOperands<boolean>(unit, test, ['unary', 'choice'], (value, id, truthOf) => {
     if (isNegation(value)) return not(truthOf(value.operand));
-    if (value.kind === 'choice' && value.operator === '||') return any(value.options.map(truthOf));
-    if (value.kind === 'choice' && value.operator === '&&') return not(any(value.options.map(truthOf).map(not)));
+    if (value.kind === 'choice' && (value.operator === '&&' || value.operator === '||'))
+      return logical(value.operator, value.options.map(truthOf));
     if (value.kind === 'binary' && value.operator.startsWith('==')) return isEvent(handling, value.left, value.right);
     if (value.kind === 'binary' && value.operator.startsWith('!=')) return not(isEvent(handling, value.left, value.right));
     const call = unit.callOf(id);
@@ -155,12 +166,9 @@ function truthOfCall(handling: Handling, call: CallEvent): Truth {
   if (method === 'startsWith' && part !== '' && event.startsWith(part)) return true;
   const list = ['includes', 'has'].includes(unit.callName(call)) ? unit.receiverId(call) : undefined;
   const elements = arrayElements(unit, unit.callOf(list)?.arguments[0]?.value ?? list) ?? [];
-  return elements.length === 0 ? undefined : any(elements.map((element) => isEvent(handling, argumentId(call, 0), element)));
+  const matches = elements.map((element) => isEvent(handling, argumentId(call, 0), element));
+  return matches.length === 0 ? undefined : logical('||', matches);
 }
-
-type Truth = boolean | undefined;
-const not = (truth: Truth): Truth => (truth === undefined ? undefined : !truth);
-const any = (truths: readonly Truth[]): Truth => truths.includes(true) || (truths.includes(undefined) ? undefined : false);
 
 /** Whether the call can run while this event is handled. */
 export function runsFor(program: Program, { unit, call }: CallRef, event: string): boolean {

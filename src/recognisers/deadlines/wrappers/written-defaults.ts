@@ -9,6 +9,8 @@ import {
   guardOfArm,
   isBefore,
   isTryBlock,
+  logical,
+  not,
   OPERATOR,
 } from '../../../link/ir/index.ts';
 import type { CallEvent, Enclosure, FileUnit, MemberWrite, Value, ValueId } from '../../../link/ir/index.ts';
@@ -98,15 +100,10 @@ function truthIfMissing(options: Options, test: ValueId): boolean | undefined {
   const value = unit.value(test);
   if (isMissing(options, value)) return false;
   if (value?.kind === 'binary') return comparisonIfMissing(options, value);
-  if (value?.kind === 'unary' && value.operator === '!') {
-    const truth = truthIfMissing(options, value.operand);
-    return truth === undefined ? undefined : !truth;
-  }
+  if (value?.kind === 'unary' && value.operator === '!') return not(truthIfMissing(options, value.operand));
   if (value?.kind === 'choice' && (value.operator === '&&' || value.operator === '||')) {
-    const deciding = value.operator === '||';
     const truths = value.options.map((id) => truthIfMissing(options, id));
-    if (truths.includes(deciding)) return deciding;
-    return truths.includes(undefined) ? undefined : !deciding;
+    return logical(value.operator, truths);
   }
   // `options.hasOwnProperty('timeout')`, `Object.hasOwn(options, 'timeout')`, `Number.isFinite(options.timeout)`
   const call = unit.callOf(test);

@@ -10,6 +10,7 @@ import {
   isNegation,
   literalProperties,
   nodesIn,
+  not,
   rootOf,
 } from '../../../link/ir/index.ts';
 import type { BindingId, Block, CallEvent, Edges, FileUnit, Span, Value, ValueId } from '../../../link/ir/index.ts';
@@ -108,7 +109,7 @@ export class FailureState {
       case 'awaited':
         return completionOf(evaluate(value.value)).result ?? UNKNOWN;
       case 'unary':
-        return isNegation(value) ? fromTruth(negate(truthOf(evaluate(value.operand)))) : UNKNOWN;
+        return isNegation(value) ? fromTruth(not(truthOf(evaluate(value.operand)))) : UNKNOWN;
       case 'binary':
         return fromTruth(this.#compare(value, evaluate));
       case 'choice':
@@ -194,10 +195,6 @@ function isInOptionalChain(unit: FileUnit, value: Value | undefined): boolean {
 function memberOf(object: Known, property: string | ValueId): Known {
   if (object.is === 'empty-list' && property === 'length') return { is: 'constant', value: 0 };
   return typeof property === 'string' ? (fieldOf(object, property) ?? UNKNOWN) : elementOf(object);
-}
-
-function negate(truth: boolean | undefined): boolean | undefined {
-  return truth === undefined ? undefined : !truth;
 }
 
 function fromTruth(value: boolean | undefined): Known {

@@ -1,7 +1,17 @@
 /** Does a condition test whether the lock was acquired, as `if (!lock)` does, and which branch does the holder take? */
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { SUCCESS_PROPERTY } from '../../../link/heuristics/index.ts';
-import { EXPRESSION, isLiteral, isNegation, type CallEvent, type FileUnit, type Value, type ValueId } from '../../../link/ir/index.ts';
+import {
+  EXPRESSION,
+  isLiteral,
+  isNegation,
+  logical,
+  not,
+  type CallEvent,
+  type FileUnit,
+  type Value,
+  type ValueId,
+} from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
 import type { CallRef } from '../../../link/values/index.ts';
 import { continuationOf } from '../../../models/completion/index.ts';
@@ -26,12 +36,10 @@ export function truthWhenAcquired(acquire: CallRef, test: ValueId, depth = 0): b
   if (value === undefined || depth > limits.locks.truthDepth || !testsOutcome(acquire, test)) return undefined;
   const evaluate = (operand: ValueId): boolean | undefined => truthWhenAcquired(acquire, operand, depth + 1);
   switch (value.kind) {
-    case 'unary': {
-      const operand = isNegation(value) ? evaluate(value.operand) : undefined;
-      return operand === undefined ? undefined : !operand;
-    }
+    case 'unary':
+      return isNegation(value) ? not(evaluate(value.operand)) : undefined;
     case 'choice':
-      return value.operator === '&&' || value.operator === '||' ? evaluateLogical(value.operator, value.options.map(evaluate)) : undefined;
+      return value.operator === '&&' || value.operator === '||' ? logical(value.operator, value.options.map(evaluate)) : undefined;
     case 'binary':
       return EQUALITY.test(value.operator) && evaluate(value.left) === true ? compareSuccess(acquire.unit, value) : undefined;
     default:
@@ -43,13 +51,6 @@ export function truthWhenAcquired(acquire: CallRef, test: ValueId, depth = 0): b
 function isOutcomeValue(value: Value, acquire: CallEvent): boolean {
   if (value.kind === 'member') return SUCCESS_PROPERTY.test(String(value.property));
   return value.kind === 'result' ? value.call === acquire.id : ['awaited', 'merge', 'variable'].includes(value.kind);
-}
-
-/** Three-valued `&&` and `||`. */
-function evaluateLogical(operator: '&&' | '||', operands: readonly (boolean | undefined)[]): boolean | undefined {
-  const shortCircuit = operator === '||';
-  if (operands.includes(shortCircuit)) return shortCircuit;
-  return operands.includes(undefined) ? undefined : !shortCircuit;
 }
 
 /** Evaluates `reply === 'OK'` or `lock !== null`, where the left operand is a successful result. */

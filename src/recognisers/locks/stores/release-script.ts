@@ -1,7 +1,5 @@
 /** Would a Lua script delete the lock of another holder, or accept a stale token? Its conditions are evaluated for that case. */
-
-/** Undefined if it cannot be decided. */
-type Truth = boolean | undefined;
+import { logical, not, type Truth } from '../../../link/ir/index.ts';
 
 /** An open `if`, loop or function. */
 interface Scope {
@@ -11,9 +9,8 @@ interface Scope {
   completed: Truth;
 }
 
-const not = (a: Truth): Truth => (a === undefined ? undefined : !a);
-const all = (...terms: Truth[]): Truth => (terms.includes(false) ? false : terms.includes(undefined) ? undefined : true);
-const any = (...terms: Truth[]): Truth => not(all(...terms.map(not)));
+const all = (...terms: Truth[]): Truth => logical('&&', terms);
+const any = (...terms: Truth[]): Truth => logical('||', terms);
 
 const STORED = '@stored';
 const DELETE = '@delete';

@@ -1,5 +1,5 @@
 /** Recognises a default that is written as a condition: `left === undefined ? 3 : left`, `if (left == null) left = 3`. */
-import { argumentId, guardsOfWrite, isLiteral, isNegation, rootOf, sameValue } from '../../../link/ir/index.ts';
+import { argumentId, guardsOfWrite, isLiteral, isNegation, logical, not, rootOf, sameValue } from '../../../link/ir/index.ts';
 import type { FileUnit, Guard, ValueId } from '../../../link/ir/index.ts';
 import { isComparisonOperator, isEqualityOperator } from '../conditions/expressions.ts';
 import { compareNumbers } from './numbers.ts';
@@ -47,15 +47,10 @@ function truthFor(unit: FileUnit, id: ValueId, subject: ValueId, count: number):
     const testsNumber = ['isInteger', 'isFinite'].includes(unit.callName(call));
     return testsNumber && sameValue(unit, argumentId(call, 0), subject) ? true : undefined;
   }
-  if (isNegation(test)) {
-    const operand = truthFor(unit, test.operand, subject, count);
-    return operand === undefined ? undefined : !operand;
-  }
+  if (isNegation(test)) return not(truthFor(unit, test.operand, subject, count));
   if (test?.kind === 'choice' && (test.operator === '||' || test.operator === '&&')) {
-    const deciding = test.operator === '||';
     const truths = test.options.map((option) => truthFor(unit, option, subject, count));
-    if (truths.includes(deciding)) return deciding;
-    return truths.includes(undefined) ? undefined : !deciding;
+    return logical(test.operator, truths);
   }
   if (test?.kind !== 'binary' || !isComparisonOperator(test.operator)) return undefined;
   const [left, right] = [test.left, test.right].map((side) => {
