@@ -2,6 +2,7 @@
 import type { Finding, Judgement } from '../../rules/shared/core/finding.ts';
 import { overlaps } from '../../rules/shared/core/overlaps.ts';
 import { append } from '../../src/base/group-by.ts';
+import { oncePerObject } from '../../src/base/memoise-by-key.ts';
 import { shortestEnding } from '../../src/base/path-endings.ts';
 import type { Location, RetryConstruct } from '../../src/link/index.ts';
 import type { CodeContext, PeerCall } from '../../src/recognisers/index.ts';
@@ -193,9 +194,8 @@ function peerOf(evidence: Evidence, calls: readonly PeerCall[], dependencies: re
   return others.length === 0 ? only?.peer : undefined;
 }
 
-const callSets = new WeakMap<readonly PeerCall[], ReadonlySet<PeerCall>>();
+const setOf = oncePerObject((calls: readonly PeerCall[]) => new Set(calls));
 
 function hasCall({ calls }: { readonly calls: readonly PeerCall[] }, call: PeerCall): boolean {
-  if (!callSets.has(calls)) callSets.set(calls, new Set(calls));
-  return callSets.get(calls)?.has(call) === true;
+  return setOf(calls).has(call);
 }

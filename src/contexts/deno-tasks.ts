@@ -1,5 +1,5 @@
 /** Finds the files that the tasks of a `deno.json` run as tools. */
-import { directoryOf } from '../base/directory-of.ts';
+import { directoryOf, pathIn } from '../base/directory-of.ts';
 import type { ContextHost } from './host.ts';
 import { fields } from './manifest.ts';
 import { readNpmScripts, toolScriptOf, type NpmScripts } from './npm-scripts.ts';
@@ -25,9 +25,7 @@ export function readDenoTasks(host: ContextHost): (path: string, text: string) =
 }
 
 function tasksIn(host: ContextHost, directory: string): Tasks | undefined {
-  const file = ['deno.json', 'deno.jsonc']
-    .map((name) => (directory === '' ? name : `${directory}/${name}`))
-    .find((path) => host.isFile(path));
+  const file = ['deno.json', 'deno.jsonc'].map((name) => pathIn(directory, name)).find((path) => host.isFile(path));
   const data = file === undefined ? undefined : host.readData(file);
   if (data === undefined || !('value' in data)) return undefined;
   const commands = Object.entries(fields(fields(data.value).tasks)).map(([name, task]) => [name, fields(task).command ?? task] as const);

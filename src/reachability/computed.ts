@@ -1,4 +1,5 @@
 /** Decides whether a method may be called through a computed name: `provider[request.method](…)`. */
+import { oncePerObject } from '../base/memoise-by-key.ts';
 import type { Declaration } from './declarations.ts';
 import type { LinkedProgram } from './input.ts';
 import type { Modules } from './modules.ts';
@@ -44,20 +45,13 @@ const receiversIn = perFile((file): readonly Receiver[] =>
 
 type Receivers = Readonly<Record<'names' | 'lastWords', ReadonlyMap<string, readonly Receiver[]>>>;
 
-const byModules = new WeakMap<Modules, Receivers>();
-
-function allReceivers(modules: Modules): Receivers {
-  let found = byModules.get(modules);
-  if (found === undefined) {
-    const all = modules.users.flatMap(receiversIn);
-    found = {
-      names: Map.groupBy(all, ({ name }) => name.replace(/^_/, '').toLowerCase()),
-      lastWords: Map.groupBy(all, ({ name }) => lastWord(name)),
-    };
-    byModules.set(modules, found);
-  }
-  return found;
-}
+const allReceivers = oncePerObject((modules: Modules): Receivers => {
+  const all = modules.users.flatMap(receiversIn);
+  return {
+    names: Map.groupBy(all, ({ name }) => name.replace(/^_/, '').toLowerCase()),
+    lastWords: Map.groupBy(all, ({ name }) => lastWord(name)),
+  };
+});
 
 function lastWord(name: string): string {
   return (name.split(/(?=[A-Z])|_/).at(-1) ?? name).toLowerCase();

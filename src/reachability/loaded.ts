@@ -1,5 +1,6 @@
 /** Decides whether a module may be loaded without a static import. This must be ruled out before it is called unused. */
 import { directoryOf } from '../base/directory-of.ts';
+import { oncePerObject } from '../base/memoise-by-key.ts';
 import { nameOf } from '../contexts/index.ts';
 import { hasOpaqueImport } from './computed-loads.ts';
 import { deploymentTextsFor } from './deployed.ts';
@@ -76,13 +77,9 @@ const possiblePathLines = perFile(({ text }) => linesWithPaths(text));
 const possibleDynamicImports = perFile(({ text }) => [...text.matchAll(DYNAMIC_IMPORT)].map(({ index }) => index));
 const pathLines = perFile((file) => linesWithPaths(withoutComments(file)));
 
-const loaders = new WeakMap<readonly UserFile[], readonly UserFile[]>();
-
-function loadersAmong(files: readonly UserFile[]): readonly UserFile[] {
-  const found = loaders.get(files) ?? files.filter((file) => possiblePathLines(file) !== '' || possibleDynamicImports(file).length > 0);
-  loaders.set(files, found);
-  return found;
-}
+const loadersAmong = oncePerObject((files: readonly UserFile[]): readonly UserFile[] =>
+  files.filter((file) => possiblePathLines(file) !== '' || possibleDynamicImports(file).length > 0),
+);
 
 /** Whether the loader is in the file's directory or its parent. */
 function isAbove(loader: string, path: string): boolean {

@@ -2,6 +2,7 @@
  * Treats the functions of an exported object like methods, unless some code uses the object as a whole:
  * `export const couriers = { order() {} }`, or `couriers.order = () => {}; module.exports = couriers`.
  */
+import { memoByOwner } from '../base/memoise-by-key.ts';
 import { nameOf } from '../contexts/index.ts';
 import { spansAround, type FileFacts, type Span, type ValueId } from '../extract/index.ts';
 import type { UserFile } from './input.ts';
@@ -71,17 +72,14 @@ function readsOnlyMembers(file: UserFile, path: string): boolean {
 }
 
 /** The files that use each object name. The list is empty if any file uses the object as a whole. */
-const known = new WeakMap<Modules, Map<string, readonly UserFile[]>>();
+const usersByName = memoByOwner<readonly UserFile[]>();
 
 /** Another file must use the object. An unreferenced object may be autoloaded and used as a whole. */
 function isUsedOnlyByMember(modules: Modules, path: string, name: string): boolean {
-  const byName = known.get(modules) ?? new Map<string, readonly UserFile[]>();
-  let users = byName.get(name);
-  if (users === undefined) {
+  const users = usersByName(modules, name, () => {
     const naming = [...modules.usersContaining(name)];
-    users = naming.some((file) => usesWholeObject(file, name)) ? [] : naming.filter((file) => usesOf(file, name).length > 0);
-    known.set(modules, byName.set(name, users));
-  }
+    return naming.some((file) => usesWholeObject(file, name)) ? [] : naming.filter((file) => usesOf(file, name).length > 0);
+  });
   return users.some((file) => file.path !== path);
 }
 

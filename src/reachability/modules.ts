@@ -1,5 +1,5 @@
 import type { OtherUser } from '../../rules/shared/core/unused-code.ts';
-import { directoryOf } from '../base/directory-of.ts';
+import { directoryOf, pathIn } from '../base/directory-of.ts';
 import { readProjectText } from '../base/tool-files.ts';
 import { remembering } from '../base/memoise-by-key.ts';
 import { nameOf, type Package } from '../contexts/index.ts';
@@ -42,7 +42,7 @@ export class Modules {
   );
   readonly #manifestsIn = remembering((directory) => {
     const names = (this.host.listDirectory(directory) ?? []).filter((name) => MANIFEST.test(name));
-    return names.map((name) => readProjectText(this.host, directory === '' ? name : `${directory}/${name}`));
+    return names.map((name) => readProjectText(this.host, pathIn(directory, name)));
   });
   readonly #onlyClients = new Map<Package, readonly Outsider[]>();
 
@@ -94,9 +94,7 @@ export class Modules {
   /** Whether the package starts from a file that is not analysed, such as `bin/www`, which may import anything. */
   hasUnreadEntry(path: string): boolean {
     const { directory, scripts } = this.packageOf(path);
-    const started = [...scripts.services]
-      .filter((entry) => entry.startsWith('bin/'))
-      .map((entry) => (directory === '' ? entry : `${directory}/${entry}`));
+    const started = [...scripts.services].filter((entry) => entry.startsWith('bin/')).map((entry) => pathIn(directory, entry));
     return started.some(
       (entry) => !this.#files.some((file) => file.path.startsWith(`${entry}.`) || file.path.startsWith(`${entry}/index.`)),
     );

@@ -125,7 +125,7 @@ export function nameOf(path: string): string {
 function reachedOnlyFrom(importers: ReadonlyMap<string, readonly string[]>, side: ReadonlySet<string>): ReadonlySet<string> {
   const reached = awaitedBy(importers, (importer) => side.has(importer));
   const others = awaitedBy(importers, (importer) => !side.has(importer) && !importers.has(importer));
-  return new Set([...reached].filter((path) => !others.has(path)));
+  return reached.difference(others);
 }
 
 function awaitedBy(importers: ReadonlyMap<string, readonly string[]>, isStart: (path: string) => boolean): ReadonlySet<string> {

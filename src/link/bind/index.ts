@@ -1,6 +1,6 @@
 export { createBinder, type ModuleBinder } from './binder.ts';
 export { builtinModule } from './builtin.ts';
 export { parseDotenv } from './dotenv.ts';
-export { ancestors, directoryOf } from './paths.ts';
+export { ancestors, baseName, directoryOf } from './paths.ts';
 export type { PackageVersion } from './resolution.ts';
 export { versionSatisfies } from './version-range.ts';

@@ -1,5 +1,6 @@
 import picomatch from 'picomatch';
 import satisfies from 'semver/functions/satisfies.js';
+import { pathIn } from '../../base/directory-of.ts';
 import { remembering } from '../../base/memoise-by-key.ts';
 import type { FileHost } from './host.ts';
 import type { Manifest, Manifests } from './manifest.ts';
@@ -67,7 +68,7 @@ function workspaceDirectories(host: FileHost, manifest: Manifest | undefined, di
 }
 
 function workspaceGlobs(host: FileHost, manifest: Manifest | undefined, directory: string): string[] {
-  const inside = (name: string): string => (directory === '' ? name : `${directory}/${name}`);
+  const inside = (name: string): string => pathIn(directory, name);
   const fromFile = (name: string): string[] => {
     const path = inside(name);
     const data = host.isFile(path) ? host.readData(path) : undefined;
@@ -84,18 +85,14 @@ function cleanGlob(glob: string): string {
 /** Expands a glob, one segment at a time, to the matching directories that contain a package.json. */
 function expandGlob(host: FileHost, directory: string, segments: readonly string[]): string[] {
   const [segment, ...rest] = segments;
-  if (segment === undefined || segment === '') return host.isFile(inDirectory(directory, 'package.json')) ? [directory] : [];
+  if (segment === undefined || segment === '') return host.isFile(pathIn(directory, 'package.json')) ? [directory] : [];
   if (segment === '**') {
     const deeper = (host.listDirectory(directory) ?? []).filter((name) => name !== 'node_modules' && !name.startsWith('.'));
-    return [...expandGlob(host, directory, rest), ...deeper.flatMap((name) => expandGlob(host, inDirectory(directory, name), segments))];
+    return [...expandGlob(host, directory, rest), ...deeper.flatMap((name) => expandGlob(host, pathIn(directory, name), segments))];
   }
   if (segment === '..') return [];
   if (!/[*?{[(!]/.test(segment)) return expandGlob(host, join(directory, segment) ?? directory, rest);
   const matches = picomatch(segment);
   const names = (host.listDirectory(directory) ?? []).filter((name) => name !== 'node_modules' && matches(name));
-  return names.flatMap((name) => expandGlob(host, inDirectory(directory, name), rest));
-}
-
-function inDirectory(directory: string, name: string): string {
-  return directory === '' ? name : `${directory}/${name}`;
+  return names.flatMap((name) => expandGlob(host, pathIn(directory, name), rest));
 }

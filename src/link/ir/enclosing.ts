@@ -109,3 +109,10 @@ export function enclosingTries(unit: FileUnit, call: CallEvent): readonly TryReg
 export function isInCatchOrFinally({ unit, call }: CallRef): boolean {
   return enclosing(unit, call).some(({ region, block }) => region.kind === 'try' && block !== region.block);
 }
+
+/** The blocks that hold the call. A `try` block is transparent. */
+export function blocksAround(unit: FileUnit, call: CallEvent): readonly Block[] {
+  return enclosing(unit, call)
+    .filter(({ region, block }) => region.kind !== 'try' || block !== region.block)
+    .map(({ block }) => block);
+}

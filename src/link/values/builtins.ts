@@ -4,6 +4,7 @@ import { argument, argumentsFrom } from './arguments.ts';
 import { storedInMap } from './collections.ts';
 import type { Program } from './program.ts';
 import { proxiedValue } from './proxies.ts';
+import { asNumber } from './value-types.ts';
 
 type Builtin = (program: Program, ref: CallRef) => Abstract;
 
@@ -101,9 +102,7 @@ function numberTest(name: string, test: (value: number) => boolean): readonly [s
 function minOrMax(pick: (...values: number[]) => number): Builtin {
   return (program, ref) => {
     const values = argumentsFrom(program, ref, 0);
-    const numbers = values
-      .map((value) => (value.is === 'constant' && typeof value.value === 'number' ? value.value : undefined))
-      .filter((value) => value !== undefined);
+    const numbers = values.map(asNumber).filter((value) => value !== undefined);
     return numbers.length === values.length && numbers.length > 0
       ? { is: 'constant', value: pick(...numbers) }
       : { is: 'computed', ref: { unit: ref.unit, id: ref.call.result, frame: ref.frame } };

@@ -23,6 +23,7 @@ import { withDefault } from './operators.ts';
 import { classAt, lineage, parentInstance } from './inheritance.ts';
 import type { Program } from './program.ts';
 import { typedValue } from './typed.ts';
+import { isNullish } from './value-types.ts';
 
 /** Looks up a member in the instance's class, and then in its superclasses. */
 export function instanceMember(program: Program, instance: InstanceValue, name: string): Abstract {
@@ -116,9 +117,9 @@ function fieldValue(program: Program, instance: InstanceValue, facts: ClassFacts
       ? (passedByConstructions(program, instance, facts, field) ?? passedBySubclasses(program, instance, facts, field))
       : undefined;
   if (client !== undefined) return client;
-  const useful = known.filter((option) => !isNothing(option));
+  const useful = known.filter((option) => !isNullish(option));
   const value = useful.length > 0 ? choose(useful, isInitialiserFallback(field, useful)) : undefined;
-  if (value !== undefined && !possibleValuesOf(value).every((one) => isDefinedElsewhere(one) || isNothing(one))) return value;
+  if (value !== undefined && !possibleValuesOf(value).every((one) => isDefinedElsewhere(one) || isNullish(one))) return value;
   return (field.type && typedValue(program, instance.unit, field.type)) ?? value ?? known[0] ?? unknown(`${field.name} is never set here`);
 }
 
@@ -136,10 +137,6 @@ function isInitialiserFallback({ initialiser }: FieldFacts, assigned: readonly A
 function isOverwrittenInConstructor({ unit }: InstanceValue, { constructor_ }: ClassFacts, { writes }: FieldFacts): boolean {
   const body = unit.function(constructor_)?.body;
   return writes.length > 0 && body?.some((node) => node.kind === 'write' && writes.some(({ value }) => value === node.value)) === true;
-}
-
-function isNothing(value: Abstract): boolean {
-  return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }
 
 function isDefinedElsewhere(value: Abstract): boolean {

@@ -5,6 +5,7 @@ import { isNegation } from '../ir/negation.ts';
 import type { FileUnit } from '../ir/unit.ts';
 import { choose, possibleValuesOf, type Abstract, type Ref } from './abstract.ts';
 import type { Program } from './program.ts';
+import { isNullish } from './value-types.ts';
 
 /** Evaluates a returned expression. If it is a parameter, the function's assignments to its properties are merged over the argument. */
 export function withParameterWrites(program: Program, ref: Ref, { body }: FunctionFacts): Abstract {
@@ -62,7 +63,6 @@ function enclosingThenBranch(body: FunctionFacts['body'], event: WriteEvent): Br
 
 type Test = (value: Abstract) => boolean;
 
-const isNullishValue: Test = (value) => value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 const isFalsyValue: Test = (value) => value.is === 'undefined' || (value.is === 'constant' && !value.value);
 
 /**
@@ -75,10 +75,10 @@ function missingValueTest(unit: FileUnit, { form, test }: BranchRegion, property
     const value = values[id];
     return value?.kind === 'member' && value.property === property;
   };
-  if (form === '??' || form === '||') return readsProperty(test) ? (form === '??' ? isNullishValue : isFalsyValue) : undefined;
+  if (form === '??' || form === '||') return readsProperty(test) ? (form === '??' ? isNullish : isFalsyValue) : undefined;
   const condition = values[test];
   if (isNegation(condition)) return readsProperty(condition.operand) ? isFalsyValue : undefined;
   if (condition?.kind !== 'binary' || !/^===?$/.test(condition.operator) || !readsProperty(condition.left)) return undefined;
   const other = values[condition.right];
-  return other?.kind === 'undefined' || (other?.kind === 'constant' && other.value === null) ? isNullishValue : undefined;
+  return other?.kind === 'undefined' || (other?.kind === 'constant' && other.value === null) ? isNullish : undefined;
 }

@@ -46,6 +46,10 @@ export function widenToType(value: Abstract): Abstract | undefined {
   return types.length === 0 ? undefined : choose(types);
 }
 
+export function asNumber(value: Abstract | undefined): number | undefined {
+  return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
+}
+
 export function isNullish(value: Abstract): boolean {
   return value.is === 'undefined' || (value.is === 'constant' && value.value === null);
 }

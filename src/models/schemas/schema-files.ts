@@ -1,4 +1,5 @@
 /** Finds the Prisma schemas and SQL migrations that apply to a source file. */
+import { pathIn } from '../../base/directory-of.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { MIGRATIONS_PATH, ROLLBACK_FILE, SCHEMA_FOLDER } from '../../link/heuristics/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
@@ -35,7 +36,7 @@ function filesBelow(host: ManifestHost, directory: string, { allMigrations = fal
     next: (folder) => schemaFoldersIn(host, folder, allMigrations),
     maxDepth: 'locks.schemaFolders',
   });
-  return visited.flatMap((folder) => (host.listDirectory(folder) ?? []).map((name) => join(folder, name)));
+  return visited.flatMap((folder) => (host.listDirectory(folder) ?? []).map((name) => pathIn(folder, name)));
 }
 
 function schemaFoldersIn(host: ManifestHost, folder: string, allMigrations: boolean): readonly string[] {
@@ -43,13 +44,12 @@ function schemaFoldersIn(host: ManifestHost, folder: string, allMigrations: bool
   // A Prisma schema already states the keys of the migrations beside it.
   const readsMigrations = allMigrations || !names.some(isPrismaSchema);
   return names
-    .filter((name) => SCHEMA_FOLDER.test(name) || (readsMigrations && MIGRATIONS_PATH.test(join(folder, name))))
-    .map((name) => join(folder, name));
+    .filter((name) => SCHEMA_FOLDER.test(name) || (readsMigrations && MIGRATIONS_PATH.test(pathIn(folder, name))))
+    .map((name) => pathIn(folder, name));
 }
 
 const inOrder = (files: readonly string[]): readonly string[] => files.filter((file) => !ROLLBACK_FILE.test(file)).sort(byVersion);
 export const isPrismaSchema = (file: string): boolean => file.toLowerCase().endsWith('.prisma');
-export const join = (folder: string, name: string): string => (folder === '' ? name : `${folder}/${name}`);
 /** Made on first use, since loading the locale is slow. */
 let collator: Intl.Collator | undefined;
 const byVersion = (a: string, b: string): number => (collator ??= new Intl.Collator('en', { numeric: true })).compare(a, b);

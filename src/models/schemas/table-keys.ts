@@ -1,4 +1,5 @@
 /** The unique keys of a table, from the schemas, entities and migrations of its repository. */
+import { pathIn } from '../../base/directory-of.ts';
 import { MIGRATIONS_PATH } from '../../link/heuristics/index.ts';
 import { append } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
@@ -15,7 +16,7 @@ import {
 } from '../../link/sql/index.ts';
 import type { Key, TablesInCode, UniqueKey } from '../../link/sql/index.ts';
 import { filesMentioning, textOfFile, type Program } from '../../link/values/index.ts';
-import { foldersAbove, isPrismaSchema, join, schemaFilesAround, schemaFilesBelow } from './schema-files.ts';
+import { foldersAbove, isPrismaSchema, schemaFilesAround, schemaFilesBelow } from './schema-files.ts';
 
 export interface TableKeys {
   readonly keys: readonly Key[];
@@ -89,14 +90,14 @@ const hasSchemaBelow = defineQuery((program: Program, folder: string): boolean =
 
 /** The Prisma schemas and SQL around a folder. Folders below it share the result, unless they have a schema of their own. */
 const tablesInSchemas = defineQuery((program: Program, folder: string): Tables =>
-  indexed(readSchemas(program, schemaFilesAround(program, join(folder, '')).filter(isSchema))),
+  indexed(readSchemas(program, schemaFilesAround(program, pathIn(folder, '')).filter(isSchema))),
 );
 
 /** The code in schema folders, and SQL scripts, which may never have been run. */
 const tablesBelow = defineQuery<[folder: string, from: string], Tables>(
   (program: Program, folder: string): Tables => {
     const code = schemaFilesBelow(program, folder).filter((file) => /\.[cm]?[jt]s$/i.test(file));
-    const scripts = schemaFilesBelow(program, join(folder, 'scripts')).filter(isSql);
+    const scripts = schemaFilesBelow(program, pathIn(folder, 'scripts')).filter(isSql);
     return indexed([
       ...code.flatMap((file) => readCode(program, file)),
       ...readSchemas(program, scripts).map(({ tables, keys }) => ({ defined: [], tables, keys: keys.map(uncertain) })),

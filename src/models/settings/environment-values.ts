@@ -1,5 +1,5 @@
 /** The values that dotenv files, compose files and Kubernetes manifests give an environment variable. */
-import { parseDotenv } from '../../link/bind/index.ts';
+import { baseName, parseDotenv } from '../../link/bind/index.ts';
 import { search } from '../../link/dataflow/index.ts';
 import { DOTENV_FILE, MANIFEST_FILE, maySetEnvironment, NON_PRODUCTION_NAME } from '../../link/heuristics/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
@@ -39,7 +39,6 @@ function findValues(program: Program, path: string, name: string): readonly Envi
   return all.some((one) => isOwn(one) || isShared(one)) ? all : [];
 }
 
-const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const delimited = (name: string): string => `-${name.toLowerCase().replace(/[^a-z\d]/g, '-')}-`;
 
 const filesAt = defineQuery((_program: Program, directory: string, host: ManifestHost): readonly string[] => {

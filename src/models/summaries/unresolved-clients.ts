@@ -1,4 +1,5 @@
 /** Recognises remote calls on generated and uncatalogued clients, by their arguments or names. */
+import { firstOf } from '../../base/first-of.ts';
 import { isAwaitedOrChained, isUsedAsPromise, literalProperties, onlyMakesValue, rootOf } from '../../link/ir/index.ts';
 import type { FileUnit, ValueId } from '../../link/ir/index.ts';
 import { isBuiltin } from 'node:module';
@@ -50,11 +51,9 @@ export function sentByUnresolvedClient(program: Program, ref: CallRef, sends: Se
   // A result that is used without `await` is assumed to be computed locally: `const token = tokens.sign(id)`.
   if (call.construct || onlyMakesValue(call) || unit.callee(call)?.kind !== 'member' || LOCAL_CLIENT_METHOD.test(unit.callName(call)))
     return undefined;
-  for (const value of possibleValuesOf(program.evaluate({ unit, id: call.callee, frame }))) {
-    const found = value.is === 'unknown' && value.made !== undefined ? madeWith(program, value.made, sends) : undefined;
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  return firstOf(possibleValuesOf(program.evaluate({ unit, id: call.callee, frame })), (value) =>
+    value.is === 'unknown' && value.made !== undefined ? madeWith(program, value.made, sends) : undefined,
+  );
 }
 
 function madeWith(program: Program, made: CallRef, sends: Sends): OperationCallee | undefined {

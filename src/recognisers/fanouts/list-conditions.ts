@@ -13,11 +13,10 @@ export interface ListCondition {
 }
 
 export function listConditionOf(unit: FileUnit, call: CallEvent): ListCondition | undefined {
-  for (const link of [call, ...earlierCallsInChain(unit, call)]) {
-    const found = comparedWithList(unit, link) ?? firstOf(link.arguments, ({ value }) => listConditionInFilter(unit, value));
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  return firstOf(
+    [call, ...earlierCallsInChain(unit, call)],
+    (link) => comparedWithList(unit, link) ?? firstOf(link.arguments, ({ value }) => listConditionInFilter(unit, value)),
+  );
 }
 
 /** `.whereIn('id', ids)`, `.where('id', 'in', ids)`, `inArray(users.id, ids)`. */

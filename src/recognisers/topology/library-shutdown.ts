@@ -2,9 +2,9 @@
 import { signalHandlers, type SignalHandlerFacts } from '../../catalog/index.ts';
 import { versionSatisfies } from '../../link/bind/index.ts';
 import { callsNamed, locate, type FileUnit } from '../../link/ir/index.ts';
-import { absent, argument, callees, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
+import { absent, argument, asNumber, callees, type Abstract, type CallRef, type Program } from '../../link/values/index.ts';
 import type { Shutdown } from './facts.ts';
-import { functionsAmong, isTimer, numberOf, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
+import { functionsAmong, isTimer, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
 
 /** `app.enableShutdownHooks()`, `createTerminus(server, { timeout })`. */
 export function libraryShutdowns(program: Program, unit: FileUnit): readonly Shutdown[] {
@@ -34,7 +34,7 @@ function installed(program: Program, ref: CallRef, facts: SignalHandlerFacts): S
     return { ...OPAQUE, location };
   }
   const limit = option(facts.timeout?.option);
-  const drainMs = limit.is === 'undefined' ? facts.timeout?.defaultMs : numberOf(limit);
+  const drainMs = limit.is === 'undefined' ? facts.timeout?.defaultMs : asNumber(limit);
   const delayMs = delayOf(program, option(facts.before));
   return {
     ...OPAQUE,

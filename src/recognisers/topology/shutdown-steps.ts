@@ -1,7 +1,7 @@
 /** The calls that a shutdown handler makes. */
 import { INERT_SHUTDOWN_CALL } from '../../link/heuristics/index.ts';
 import { callsWithin, type FunctionFacts } from '../../link/ir/index.ts';
-import { argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
+import { argumentsFrom, asNumber, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
 import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import type { Shutdown } from './facts.ts';
 
@@ -55,10 +55,6 @@ export function isFollowed(program: Program, ref: CallRef): boolean {
   );
 }
 
-export function numberOf(value: Abstract): number | undefined {
-  return value.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
-}
-
 /** `setTimeout(…)`, or the delay function of a library. */
 export function isTimer(program: Program, ref: CallRef): boolean {
   return (
@@ -71,7 +67,7 @@ export function isTimer(program: Program, ref: CallRef): boolean {
 export function timerMs(program: Program, ref: CallRef): number | undefined {
   return isTimer(program, ref)
     ? argumentsFrom(program, ref, 0)
-        .map(numberOf)
+        .map(asNumber)
         .find((ms) => ms !== undefined)
     : undefined;
 }

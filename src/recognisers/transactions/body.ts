@@ -2,8 +2,8 @@
 import type { TransactionOperation } from '../../catalog/schema.ts';
 import { callsTo } from '../../link/callgraph/index.ts';
 import { TRACING_CLIENT, TRANSACTION_RUNNER, WORK_PARAMETER } from '../../link/heuristics/index.ts';
-import { enclosing, isAfter, isBefore, isDropped, isExit } from '../../link/ir/index.ts';
-import type { Block, CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../link/ir/index.ts';
+import { blocksAround, enclosing, isAfter, isBefore, isDropped, isExit } from '../../link/ir/index.ts';
+import type { CallEvent, FileUnit, FunctionId, Span, ValueId } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { calleeText, type CallRef, type Program, type Ref } from '../../link/values/index.ts';
 import { callsRunNow } from '../../models/calls/index.ts';
@@ -187,10 +187,4 @@ function mayHaveEnded(unit: FileUnit, end: CallEvent, call: CallEvent): boolean 
   if (region?.kind !== 'branch' || !isBefore(region, call) || isExit(block?.at(-1))) return false;
   const around = blocksAround(unit, call);
   return blocksAround(unit, end).every((one) => one === block || around.includes(one));
-}
-
-function blocksAround(unit: FileUnit, call: CallEvent): readonly Block[] {
-  return enclosing(unit, call)
-    .filter(({ region, block }) => region.kind !== 'try' || block !== region.block)
-    .map(({ block }) => block);
 }

@@ -1,7 +1,7 @@
 /** Finds what a timeout must allow for besides a reply: the client's attempts, a timer that starts late, and a long poll. */
 import type { DeadlineFacts, LongPoll } from '../../../catalog/schema.ts';
 import type { CallTiming } from '../../../link/program-facts.ts';
-import { absent, argument, creationOptions, libraryCalleeOf, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
+import { absent, argument, asNumber, creationOptions, libraryCalleeOf, optionAt, possibleValuesOf } from '../../../link/values/index.ts';
 import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { usesOfClient } from '../clients/uses.ts';
 import { clientCreatedAt, clientOf, type Client } from '../model/client.ts';
@@ -25,7 +25,7 @@ function attemptsOf(program: Program, { creation, operation, value }: Client): n
   if (facts === undefined) return undefined;
   const options = creationOptions(program, creation);
   const given = facts.paths.map((path) => optionAt(program, options, path)).find(({ is }) => is !== 'undefined');
-  const count = given === undefined ? facts.byDefault : numberOf(given);
+  const count = given === undefined ? facts.byDefault : asNumber(given);
   return typeof count === 'number' ? Math.max(1, count + (facts.counts === 'retries' ? 1 : 0)) : undefined;
 }
 
@@ -34,7 +34,7 @@ function longestWaitMs(program: Program, { creation }: Client, poll: LongPoll): 
   const waits = usesOfClient(program, creation.unit, creation.call)
     .flatMap(({ ref }) => pollParameters(program, ref, poll))
     .flatMap((parameters) => possibleValuesOf(optionAt(program, parameters, poll.option)))
-    .map((seconds) => numberOf(seconds) ?? poll.mostSeconds);
+    .map((seconds) => asNumber(seconds) ?? poll.mostSeconds);
   return Math.max(0, ...waits) * 1000;
 }
 
@@ -45,8 +45,4 @@ function pollParameters(program: Program, request: CallRef, { method, command }:
   return possibleValuesOf(first).flatMap((sent) =>
     sent.is === 'library' && sent.kind === command ? [(sent.creation && argument(program, sent.creation, 0)) ?? absent] : [],
   );
-}
-
-function numberOf(value: Abstract): number | undefined {
-  return value.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
 }

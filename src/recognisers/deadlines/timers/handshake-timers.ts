@@ -7,7 +7,7 @@ import { projectCallees, textOf, type CallRef, type Program } from '../../../lin
 import { isFinishedBefore } from '../../../models/calls/index.ts';
 import { boundedOperands } from './bounds.ts';
 import { timeoutCallOf } from './signals.ts';
-import { executorOf, isTimerPromise, timerCalls } from './timer-promises.ts';
+import { executorOf, isExecutor, isTimerPromise, timerCalls } from './timer-promises.ts';
 
 type Handshake = NonNullable<ClientOperation['handshake']>;
 
@@ -42,11 +42,6 @@ export function isTimer(program: Program, { unit, call }: CallRef): boolean {
     boundedOperands(program, unit, call).length > 0 ||
     timeoutCallOf(program, program.evaluate({ unit, id: call.result })) !== undefined
   );
-}
-
-function isExecutor(program: Program, unit: FileUnit, id: FunctionId): boolean {
-  const call = unit.passedTo(id)?.call;
-  return call !== undefined && executorOf(program, unit, call) === id;
 }
 
 /** `await once(socket, 'open')`, or an awaited promise that listens for the event. */

@@ -2,9 +2,9 @@
 import { someCall } from '../../../link/callgraph/index.ts';
 import { flowsFrom } from '../../../link/dataflow/index.ts';
 import { argumentId, callsWithin, cannotFollow, contains, literalAt, methodCalls, startsAfter } from '../../../link/ir/index.ts';
-import type { CallEvent, FileUnit, FunctionId, Value, ValueId } from '../../../link/ir/index.ts';
+import type { CallEvent, FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
 import { argument, mayRunInFrame, type Abstract, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
-import { executorOf } from './timer-promises.ts';
+import { isExecutor } from './timer-promises.ts';
 
 const ABORTING_METHODS = new Set(['destroy', 'abort']);
 const CLOSING_METHODS = new Set([...ABORTING_METHODS, 'end']);
@@ -100,9 +100,4 @@ function destroysRequest(program: Program, request: CallRef, listener: FunctionV
       },
     }) === 'yes'
   );
-}
-
-function isExecutor(program: Program, unit: FileUnit, id: FunctionId): boolean {
-  const construction = unit.passedTo(id)?.call;
-  return construction !== undefined && executorOf(program, unit, construction) === id;
 }

@@ -90,6 +90,11 @@ export function executorOf(program: Program, unit: FileUnit, call: CallEvent): F
   return executor?.is === 'function' && executor.unit === unit ? executor.function : undefined;
 }
 
+export function isExecutor(program: Program, unit: FileUnit, id: FunctionId): boolean {
+  const call = unit.passedTo(id)?.call;
+  return call !== undefined && executorOf(program, unit, call) === id;
+}
+
 export function startsTimer(program: Program, unit: FileUnit, executor: FunctionId): boolean {
   return timerCalls(program, unit, executor).length > 0;
 }

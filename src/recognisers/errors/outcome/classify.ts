@@ -6,7 +6,7 @@ import { factsOf } from '../../../link/callgraph/index.ts';
 import { FAILURE_LIST, SIGNALS_FAILURE } from '../../../link/heuristics/index.ts';
 import { callsInBlock, containsThrow, nodesIn, returnedIds, returnsOf } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
-import { argument, calleeOf, effectOf, namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
+import { argument, asNumber, calleeOf, effectOf, namesInChain, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { Handler, Outcome } from '../handler.ts';
 import { isFollowedByThrow } from '../propagation/escaping.ts';
 import { containsLog, hasFailedState, usesError } from '../propagation/reporting.ts';
@@ -48,7 +48,7 @@ export function classifyHandler(program: Program, handler: Handler): Outcome {
 /** The status of `res.status(404)`, `res.sendStatus(404)` or `reply.code(404)`. */
 export function responseStatus(program: Program, ref: CallRef): number | undefined {
   const value = ['status', 'sendStatus', 'code'].includes(ref.unit.methodName(ref.call)) ? argument(program, ref, 0) : undefined;
-  return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
+  return asNumber(value);
 }
 
 /** `reject()`, `done(new Error(…))`, `failed.push(id)`, a remote write, or a project function that logs or always throws. */

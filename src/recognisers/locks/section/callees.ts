@@ -1,9 +1,10 @@
 /** What does a call in a critical section run? Ordinary resolution is extended here, so that fewer writes are missed. */
 import { LOCK_CHECK_METHOD, mentionsLock } from '../../../link/heuristics/index.ts';
 import { isAwaited } from '../../../link/ir/index.ts';
-import { callees, calleeText, implementations, isAbstractStub, namedCall, possibleValuesOf } from '../../../link/values/index.ts';
-import type { Abstract, Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
+import { callees, calleeText, implementations, isAbstractStub, namedCall } from '../../../link/values/index.ts';
+import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '../../../link/values/index.ts';
 import { isTreatedAsPromise } from '../../../models/calls/index.ts';
+import { onlyFunctions } from '../../../models/entries/index.ts';
 import { operationByVerb, queryHelperOperation } from '../../../models/side-effects/index.ts';
 import { isUnresolvedCallee, presumedRemote, unseenStore } from '../../../models/summaries/index.ts';
 import { passesIssuedToken } from './tokens.ts';
@@ -56,8 +57,6 @@ function writeWithToken(visit: Visit, ref: CallRef, callee: Callee): OperationCa
   return { is: 'operation', operation: { is: 'remote-call', judged: 'client', effect: 'unknown' }, library: unseenStore, name };
 }
 
-const functionsIn = (value: Abstract): readonly FunctionValue[] => possibleValuesOf(value).filter((option) => option.is === 'function');
-
 /** The overrides of `run() { throw new Error('not implemented'); }`, which is how JavaScript writes an abstract method. */
 export function overridesOfStub(program: Program, { unit, function: id, receiver }: FunctionValue): readonly FunctionValue[] {
   const { name, class: classId } = unit.function(id) ?? {};
@@ -66,6 +65,6 @@ export function overridesOfStub(program: Program, { unit, function: id, receiver
     receiver?.is === 'instance' && receiver.creation === undefined && receiver.unit === unit && receiver.class === classId;
   if (name === undefined || baseClass === undefined || !mayBeSubclass || !isAbstractStub(unit, id)) return [];
   return implementations(program, unit, baseClass.value)
-    .flatMap((subclass) => functionsIn(program.property(subclass, name)))
+    .flatMap((subclass) => onlyFunctions(program.property(subclass, name)))
     .filter((method) => method.unit !== unit || method.function !== id);
 }

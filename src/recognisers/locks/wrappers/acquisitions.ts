@@ -2,6 +2,7 @@
  * Does a call acquire a lock, directly or via project functions? `acquisitionAt` and `wrapperOf` are mutually recursive: a call
  * acquires a lock if its callee is a wrapper, and a function can be a wrapper only if one of its calls acquires a lock.
  */
+import { firstOf } from '../../../base/first-of.ts';
 import { argumentIds, callsIncludingCallbacks, callsNamed, callsWithin, isSameSyntax } from '../../../link/ir/index.ts';
 import type { FileUnit, FunctionFacts, FunctionId } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
@@ -150,11 +151,7 @@ function sameCallInOtherBranch(program: Program, { unit, call, frame }: CallRef)
 
 /** This caller's arguments may rule out the wrapper's first primitive, and select a later one. */
 function otherPrimitiveInFunction(program: Program, ref: CallRef): Primitive | undefined {
-  for (const call of callsWithin(ref.unit, ref.call.function)) {
-    const primitive = primitiveAt(program, { ...ref, call });
-    if (primitive !== undefined) return primitive;
-  }
-  return undefined;
+  return firstOf(callsWithin(ref.unit, ref.call.function), (call) => primitiveAt(program, { ...ref, call }));
 }
 
 /**

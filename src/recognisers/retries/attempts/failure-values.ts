@@ -2,10 +2,9 @@
 import { flowsFromRef } from '../../../link/dataflow/index.ts';
 import { DISCONNECTED_STATE, FAILED_STATE, RESULT_KIND_FIELD, SUCCEEDED_STATE } from '../../../link/heuristics/index.ts';
 import { rootOf, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import type { Program, Ref } from '../../../link/values/index.ts';
+import { asNumber, type Program, type Ref } from '../../../link/values/index.ts';
 import { isAsyncResult } from '../conditions/call-results.ts';
 import { asPropertyRead } from '../conditions/expressions.ts';
-import { asNumber } from '../iterations/numbers.ts';
 
 /** Matches a global or imported class whose name ends in `Error`, and project classes that extend one. */
 export function isErrorClass(program: Program, unit: FileUnit, id: ValueId): boolean {

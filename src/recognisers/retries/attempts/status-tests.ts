@@ -4,11 +4,11 @@
  */
 import { FAILURE_STATUS_LIST } from '../../../link/heuristics/index.ts';
 import { argumentId, rootOf, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
-import { effectOf, libraryCalleeOf, type Program } from '../../../link/values/index.ts';
+import { asNumber, effectOf, libraryCalleeOf, type Program } from '../../../link/values/index.ts';
 import { evaluateElements } from '../../../models/keywords/index.ts';
 import { asStatusRead, isAsyncResult, producingCall } from '../conditions/call-results.ts';
 import { asPropertyRead, impliesEqual, isEqualityOperator, type Expression, type PropertyRead } from '../conditions/expressions.ts';
-import { asNumber, compareNumbers } from '../iterations/numbers.ts';
+import { compareNumbers } from '../iterations/numbers.ts';
 import { statusCodeAt } from './failure-values.ts';
 
 type Comparison = Pick<Expression<'binary'>, 'left' | 'operator' | 'right'>;

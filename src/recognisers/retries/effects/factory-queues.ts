@@ -18,6 +18,6 @@ export function factoryFacts(program: Program, unit: FileUnit, retry: RetryConst
 
 const isWrite = ({ effect }: RepeatedEffect): boolean => effect === 'write';
 
-function isSameCall({ location: a }: RepeatedEffect, { location: b }: RepeatedEffect): boolean {
+export function isSameCall({ location: a }: RepeatedEffect, { location: b }: RepeatedEffect): boolean {
   return a.path === b.path && a.start.offset === b.start.offset;
 }

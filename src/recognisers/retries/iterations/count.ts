@@ -2,10 +2,10 @@
 import { passedArgument } from '../../../link/dataflow/index.ts';
 import { callsNamed, contains, type CallEvent, type FileUnit, type Span, type Value, type ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
-import type { Program, Ref } from '../../../link/values/index.ts';
+import { asNumber, type Program, type Ref } from '../../../link/values/index.ts';
 import { changeOf, parameterChange } from './changes.ts';
 import { isRepeated, type Iteration } from './iteration.ts';
-import { asNumber, compareNumbers } from './numbers.ts';
+import { compareNumbers } from './numbers.ts';
 
 /** The comparison `counter operator limit`. */
 export interface CounterTest {

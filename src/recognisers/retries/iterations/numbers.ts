@@ -1,9 +1,5 @@
 /** Evaluates numeric constants and comparisons between them. */
-import type { Abstract } from '../../../link/values/index.ts';
-
-export function asNumber(value: Abstract | undefined): number | undefined {
-  return value?.is === 'constant' && typeof value.value === 'number' ? value.value : undefined;
-}
+import { asNumber, type Abstract } from '../../../link/values/index.ts';
 
 /** Evaluates `left operator right`. */
 export function compareNumbers(operator: string, left: number, right: number): boolean {

@@ -3,9 +3,8 @@ import { factsOf } from '../../../link/callgraph/index.ts';
 import { flowsFrom, search } from '../../../link/dataflow/index.ts';
 import { operands, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { limits } from '../../../link/query/index.ts';
-import { callees, returnsOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
+import { asNumber, callees, returnsOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
 import type { Expression } from '../conditions/expressions.ts';
-import { asNumber } from './numbers.ts';
 
 export interface Change {
   readonly kind: 'added' | 'multiplied' | 'other';

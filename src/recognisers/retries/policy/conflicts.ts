@@ -2,7 +2,15 @@
 import { factsOf, type FunctionRef } from '../../../link/callgraph/index.ts';
 import { search } from '../../../link/dataflow/index.ts';
 import { CONFLICT_ERROR, ROLLBACK_ERROR, ROW_VERSION_FIELD } from '../../../link/heuristics/index.ts';
-import { argumentId, atomsOf, callsIncludingCallbacks, functionBody, guardsOf, isInCatch } from '../../../link/ir/index.ts';
+import {
+  argumentId,
+  atomsOf,
+  callsIncludingCallbacks,
+  functionBody,
+  guardsOf,
+  isInCatch,
+  literalProperties,
+} from '../../../link/ir/index.ts';
 import type { Atom, CallEvent, FileUnit, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import { projectCallees, type Abstract, type CallRef, type Program } from '../../../link/values/index.ts';
@@ -30,12 +38,8 @@ export function rollbackFacts(program: Program, unit: FileUnit, failing: readonl
 
 /** Optimistic locking: `updateMany({ where: { id, version: row.version }, data })`. */
 function isVersionedWrite(unit: FileUnit, call: CallEvent): boolean {
-  const propertiesOf = (id: ValueId | undefined): readonly { readonly key: string; readonly value: ValueId }[] => {
-    const literal = unit.value(id);
-    return literal?.kind === 'object' ? literal.members.filter((member) => member.kind === 'property') : [];
-  };
-  const query = propertiesOf(argumentId(call, 0));
-  const where = propertiesOf(query.find(({ key }) => key === 'where')?.value);
+  const query = literalProperties(unit, argumentId(call, 0));
+  const where = literalProperties(unit, query.find(({ key }) => key === 'where')?.value);
   const checksVersion = where.some(({ key, value }) => ROW_VERSION_FIELD.test(key) && unit.value(value)?.kind === 'member');
   return checksVersion && query.some(({ key }) => key === 'data');
 }

@@ -4,7 +4,7 @@
  */
 import { catalog } from '../../../catalog/index.ts';
 import { tokenise } from '../../../link/heuristics/index.ts';
-import { enclosing, isAfter, isInCatchOrFinally, locate, type Block, type CallEvent } from '../../../link/ir/index.ts';
+import { blocksAround, isAfter, isInCatchOrFinally, locate, type CallEvent } from '../../../link/ir/index.ts';
 import type { Location, RepeatedEffect } from '../../../link/program-facts.ts';
 import { exceeds } from '../../../link/query/index.ts';
 import { callees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
@@ -85,11 +85,7 @@ function isVisibleExternally({ library, callee }: RepeatedEffect): boolean {
 
 /** `later` comes after the call, in the same block or an outer one, with no exit in between. A `try` block is transparent. */
 function alwaysFollows({ unit, call }: CallRef, later: CallEvent): boolean {
-  const blocksAround = (inner: CallEvent): readonly Block[] =>
-    enclosing(unit, inner)
-      .filter(({ region, block }) => region.kind !== 'try' || block !== region.block)
-      .map(({ block }) => block);
-  const [callBlocks, laterBlocks] = [blocksAround(call), blocksAround(later)];
+  const [callBlocks, laterBlocks] = [blocksAround(unit, call), blocksAround(unit, later)];
   if (!isAfter(later, call) || !laterBlocks.every((block) => callBlocks.includes(block))) return false;
   const finishedBlocks = callBlocks.filter((block) => !laterBlocks.includes(block));
   return !finishedBlocks.flat().some(({ kind }) => kind === 'return' || kind === 'continue' || kind === 'throw');
