@@ -166,7 +166,7 @@ function nonRetriedCallsTime(part: BodyContext, { body }: Extract<Node, { kind: 
     .filter(({ requests }) => requests > 0)
     .reduce(slowerOf, noTime);
   return time.end === 'known' && time.requests > 0
-    ? { ...time, end: 'unknown', because: 'other calls are made besides the retried ones', more: true }
+    ? { ...time, end: 'unknown', because: 'other calls are made besides the retried ones' }
     : time;
 }
 

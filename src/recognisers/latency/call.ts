@@ -179,7 +179,7 @@ function callbacksTime(timing: Timing, ref: CallRef, callee: Callee): Time {
  */
 function inlineCallbacksTime(timing: Timing, { unit, call }: CallRef, counted: readonly FunctionValue[] = []): Time {
   if (registersCallback(unit, call)) return noTime;
-  const time = call.arguments
+  return call.arguments
     .map(({ value }) => {
       const given = unit.value(value);
       return given?.kind === 'function' && !counted.some((one) => one.unit === unit && one.function === given.function)
@@ -187,7 +187,6 @@ function inlineCallbacksTime(timing: Timing, { unit, call }: CallRef, counted: r
         : noTime;
     })
     .reduce(inSequence, noTime);
-  return time.requests > 0 && /^(?:map|flatMap)$/.test(unit.callName(call)) ? { ...time, more: true } : time;
 }
 
 function builtinTime(timing: Timing, ref: CallRef, name: string): Time {

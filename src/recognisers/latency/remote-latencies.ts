@@ -111,7 +111,6 @@ function latencyOf(
     effect: effectOf(program, ref, callee),
     ...(because === undefined ? {} : { because }),
     ...(requests === undefined ? {} : { requests }),
-    ...((callee.operation.delivers === 'message' || callee.operation.delivers === 'job') && { delivers: true }),
   };
 }
 

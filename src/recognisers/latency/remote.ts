@@ -68,8 +68,7 @@ function withAttempts(program: Program, ref: CallRef, callee: RemoteCallee, once
   const attempts = config && configuredAttempts(config);
   const count = attempts?.kind === 'finite' ? attempts.count : undefined;
   if (config === undefined || (count !== undefined && count < 2)) return once;
-  if (sharesTimeoutAcrossAttempts(config) && once.end === 'known')
-    return { ...once, requests: count ?? 1, ...(count === undefined && { more: true }) };
+  if (sharesTimeoutAcrossAttempts(config) && once.end === 'known') return { ...once, requests: count ?? 1 };
   return allAttemptsTime(once, {
     attempts: count,
     delays: configuredDelayTimes(config),
@@ -134,7 +133,7 @@ function timeOf(program: Program, ref: CallRef, deadline: Deadline, own: boolean
     case 'default':
       return { ms: deadline.ms, end: 'known', requests: 1, formula: formatMilliseconds(deadline.ms) };
     case 'none':
-      return unboundedTime(`${name} has no timeout`, locate(ref.unit, ref.call.span));
+      return unboundedTime(`${name} has no timeout`);
     case 'not-applicable':
       return unknownRequest('a stream lasts as long as it is read');
     case 'unknown':

@@ -170,7 +170,7 @@ export interface EntryReach {
   readonly mainCall?: string | undefined;
   /** The library call in the helper or base class that registers it. */
   readonly registeredAt?: Location;
-  readonly by: EntryLatency['entry']['by'];
+  readonly by: 'request' | 'message' | 'job' | 'cron';
   readonly poller?: PollerKind;
   /** A timer that is listed only because its work is unknown. */
   readonly isUnfollowed?: true;

@@ -92,10 +92,8 @@ function latencyOfUser({ waitsFor }: EntryReach, own: readonly EntryReach[], sha
   const waited = new Set([...waitsFor].map(({ location }) => lineKey(location)));
   const calls = shared?.calls.filter(({ location }) => waited.has(lineKey(location))) ?? [];
   if (calls.length === shared?.calls.length && (shared.end === 'unbounded' || calls.length >= waitsFor.size)) return shared;
-  const partial = latencies[0] ?? (shared && { ...shared, ms: 0, requests: calls.length, calls });
-  return (
-    partial && { ...partial, end: 'unknown', more: true, because: 'its calls are spread over its handler and the code that registers it' }
-  );
+  const partial = latencies[0] ?? (shared && { ...shared, ms: 0, calls });
+  return partial && { ...partial, end: 'unknown', because: 'its calls are spread over its handler and the code that registers it' };
 }
 
 function lineKey({ path, start }: Location): string {

@@ -69,7 +69,6 @@ describe('the worst-case latency of an entry point', () => {
       ms: 2000,
       end: 'unknown',
       because: expect.stringMatching(/^\S+\.charge could not be resolved$/) as string,
-      more: true,
     });
   });
 
@@ -102,12 +101,12 @@ describe('the worst-case latency of an entry point', () => {
       latencyOf(
         `app.post('/orders', async (request, response) => { for (const id of request.body.ids) await read(id, 1000); response.end(); });`,
       ),
-    ).toMatchObject({ end: 'unknown', formula: 'n × 1 s', requests: 1, more: true });
+    ).toMatchObject({ end: 'unknown', formula: 'n × 1 s', requests: 1 });
     expect(
       latencyOf(
         `app.post('/orders', async (request, response) => { await read('a', 1000); await z.object({}).parseAsync(request.body); response.end(); });`,
       ),
-    ).toMatchObject({ end: 'unknown', because: 'zod is not in the catalog', ms: 1000, more: true });
+    ).toMatchObject({ end: 'unknown', because: 'zod is not in the catalog', ms: 1000 });
   });
 
   it('is capped by a race with a timer', () => {
@@ -139,7 +138,6 @@ describe('the worst-case latency of an entry point', () => {
       end: 'unknown',
       because: 'it calls itself',
       requests: 1,
-      more: true,
     });
     const pure = `function depth(node: { children: { children: never[] }[] }): number { return 1 + Math.max(...node.children.map((child) => depth(child))); }`;
     expect(
@@ -244,22 +242,19 @@ describe('control flow in a handler', () => {
     ['await Promise.race([one(), two()]);', { ms: 1000, end: 'known', requests: 2 }],
     ["await Promise.race([two(), fetch('https://pay.acme.dev')]);", { ms: 2000, end: 'known' }],
     ['await Promise.any([one(), two()]);', { ms: 2000 }],
-    ['await Promise.all(request.body.ids.map(() => two()));', { ms: 2000, end: 'known', more: true }],
-    ['await all(request.body.ids);', { ms: 2000, end: 'known', more: true }],
+    ['await Promise.all(request.body.ids.map(() => two()));', { ms: 2000, end: 'known' }],
+    ['await all(request.body.ids);', { ms: 2000, end: 'known' }],
     ['await one(); await wait(500);', { ms: 1500, end: 'known', formula: '1 s + 500 ms' }],
     ['await one(); await wait(request.body.pause);', { ms: 1000, end: 'unknown', because: 'a delay could not be resolved' }],
     [
       'await Promise.all([two(), request.services.billing.charge()]);',
       { ms: 2000, end: 'unknown', because: 'request.services.billing.charge could not be resolved' },
     ],
-    [
-      'await request.body.ids.reduce(async (before) => { await before; await two(); }, undefined);',
-      { ms: 2000, end: 'unknown', more: true },
-    ],
+    ['await request.body.ids.reduce(async (before) => { await before; await two(); }, undefined);', { ms: 2000, end: 'unknown' }],
     ['await limit(two);', { ms: 2000, requests: 1 }],
     [
       'for (let n = 0; n < 2; n++) { await two(); try { return await one(); } catch { await wait(100); } }',
-      { ms: 4100, end: 'unknown', formula: '2 × 1 s + 100 ms + 2 s', more: true },
+      { ms: 4100, end: 'unknown', formula: '2 × 1 s + 100 ms + 2 s' },
     ],
     ['await limit(() => two());', { ms: 2000, end: 'unknown', because: 'it queues in a limiter' }],
     ["await redlock.acquire(['stock'], 5000); await one();", { ms: 1000, end: 'unknown', because: 'the wait for the lock is unknown' }],

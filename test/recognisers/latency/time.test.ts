@@ -37,8 +37,8 @@ describe('durations', () => {
     expect(
       allAttemptsTime(inSequence(seconds(1), seconds(2)), { ...retry, attempts: 3, delays: { growth: 'same', first: 0 } }).requests,
     ).toBe(6);
-    expect(oncePerItem(seconds(1))).toMatchObject({ requests: 1, more: true });
-    expect(inSequence(unknownTime('?'), seconds(1))).toMatchObject({ requests: 1, more: true, formula: '1 s + ?' });
+    expect(oncePerItem(seconds(1))).toMatchObject({ requests: 1 });
+    expect(inSequence(unknownTime('?'), seconds(1))).toMatchObject({ requests: 1, formula: '1 s + ?' });
     expect(inSequence(inSequence(seconds(1), unknownTime('?')), unknownTime('?')).formula).toBe('1 s + ?');
   });
 
