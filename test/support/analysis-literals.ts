@@ -62,7 +62,6 @@ export function deadlineSite(location: Location, more: Partial<DeadlineSite> = {
     remedy: { fix: 'signal: AbortSignal.timeout(5000)' },
     ineffective: [],
     effect: 'read',
-    kind: 'sync',
     ...more,
   };
 }

@@ -45,7 +45,6 @@ export const deadlineSite = (some: Partial<DeadlineSite>): DeadlineSite => ({
   remedy: { fix: 'set `timeout: 5000` in the config' },
   ineffective: [],
   effect: 'read',
-  kind: 'sync',
   ...some,
 });
 

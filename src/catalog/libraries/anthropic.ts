@@ -81,7 +81,6 @@ export default {
       attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 2 },
       delay: { byDefault: 'growing', baseMs: 500 },
       jitter: { byDefault: true },
-      obeysRetryAfter: true,
       defaultIn: { present: '>=0.20.0' },
       evidence: [
         { kind: 'proven', result: 'lab/results/anthropic.json#retries.client' },

@@ -79,7 +79,6 @@ export default {
       attempts: { paths: ['maxRetries'], counts: 'retries', byDefault: 4 },
       delay: { byDefault: 'growing', baseMs: 500 },
       jitter: { byDefault: true },
-      obeysRetryAfter: true,
       evidence: [{ kind: 'proven', result: 'lab/results/google-genai.json#retries.interactions' }, { kind: 'source', version: '3.12.0', file: 'dist/node/index.mjs', says: 'attempt-count-backoff: 4 retries on 408, 409, 429, 5XX and lost connections, 500 ms doubled' }],
     },
   },

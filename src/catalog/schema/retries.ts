@@ -150,8 +150,6 @@ export interface RetryFacts {
   readonly answers?: readonly number[];
   /** Of the 4xx statuses, only these are retried. Absent: not known. */
   readonly clientErrors?: readonly number[];
-  /** The library reads the Retry-After header, though it may cap or ignore a long wait. Absent: not known. */
-  readonly obeysRetryAfter?: true;
   /** Path of the predicate that decides which failures are retried. */
   readonly predicate?: string;
   /**

@@ -46,8 +46,6 @@ export interface Sources {
   readonly ids: readonly ValueId[];
   /** The values of `ids`, in the same order. */
   readonly values: readonly Value[];
-  /** The depth limit may have hidden further ones. */
-  readonly truncated: boolean;
 }
 
 /** Every match of {@link flowsFrom}, each once. Without `matches`, every value reached, the start included. */
@@ -55,7 +53,7 @@ export function sourcesOf(unit: Facts, start: Start, query: BackwardFlow & Parti
   const ids: ValueId[] = [];
   const values: Value[] = [];
   const { edges, matches, barrier, follow, maxDepth } = query;
-  const { truncated } = flowsFrom(unit, start, {
+  flowsFrom(unit, start, {
     edges,
     barrier,
     follow,
@@ -68,7 +66,7 @@ export function sourcesOf(unit: Facts, start: Start, query: BackwardFlow & Parti
       return false;
     },
   });
-  return { ids, values, truncated };
+  return { ids, values };
 }
 
 /** The calls whose results flow into the start, outermost first. */

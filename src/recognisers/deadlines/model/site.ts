@@ -7,7 +7,7 @@ import { calleeText, libraryRef, type CallRef, type Program } from '../../../lin
 const MAX_RELATED_CALLS = 3;
 
 /** The values of a site's fields unless its builder overrides them. */
-export const SITE_DEFAULTS = { related: [], ineffective: [], effect: 'unknown', kind: 'sync' } as const satisfies Partial<DeadlineSite>;
+export const SITE_DEFAULTS = { related: [], ineffective: [], effect: 'unknown' } as const satisfies Partial<DeadlineSite>;
 
 /** Locates and names the call `ref`. For a wrapper, `libraryCall` is the request or construction inside it. */
 export function describeLibraryCall(

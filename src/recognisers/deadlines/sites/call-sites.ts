@@ -31,7 +31,6 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee, r
   if (facts === undefined || defersToDerivedClient(program, ref, callee, client) || readsBundledFile(ref, operation)) return undefined;
   const { outcome, related } = absentIfCallersOmit(program, ref, callOutcome(program, ref, callee));
   const deadline = callDeadline(program, ref, callee, facts, outcome);
-  const delivery = operation.delivers === undefined ? 'sync' : 'async';
   return {
     ...SITE_DEFAULTS,
     ...describeLibraryCall(program, ref, library),
@@ -46,7 +45,6 @@ export function callSite(program: Program, ref: CallRef, callee: RemoteCallee, r
     ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, [ref]) && { unawaitedTelemetry: true }),
     related,
     effect: effectOf(program, ref, callee),
-    kind: operation.stream === true ? 'stream' : delivery,
     uses: 1,
   };
 }

@@ -63,7 +63,6 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...wholeAttemptAdvice(program, facts, ref, deadline),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
     ...(deadline.kind === 'none' && isUnawaitedTelemetry(program, ref, callee, requests) && { unawaitedTelemetry: true }),
-    kind: opensStream(client) ? 'stream' : 'sync',
     uses: uses.length,
     usedIn: filesOfCalls(requests),
     related: relatedCalls(requests, 'used here'),
