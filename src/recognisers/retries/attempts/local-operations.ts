@@ -34,8 +34,10 @@ export function areLocalTasks(program: Program, tasks: readonly Abstract[]): boo
 /** Whether a helper's loop or recursion repeats only local tasks of its callers: `withRetry(() => rename(from, to))`. */
 export function repeatsLocalTasks(program: Program, unit: FileUnit, retried: readonly CallEvent[]): boolean {
   const tasksAt = (call: CallEvent): readonly ParameterValue[] => parametersRunAt(program, { unit, call });
-  const isOwnRemoteWork = (call: CallEvent): boolean =>
-    tasksAt(call).length === 0 && reachOfCall(program, { unit, call }).locality !== 'local';
+  // `saveOrder(order, onSaved)` runs a task too, but has work of its own.
+  const isTask = ({ callee: id }: CallEvent): boolean =>
+    possibleValuesOf(program.evaluate({ unit, id })).every(({ is }) => is === 'parameter');
+  const isOwnRemoteWork = (call: CallEvent): boolean => !isTask(call) && reachOfCall(program, { unit, call }).locality !== 'local';
   return !retried.some(isOwnRemoteWork) && areLocalTasks(program, retried.flatMap(tasksAt));
 }
 
