@@ -44,7 +44,7 @@ export function totalsOf(pairs: readonly Pair[], slower: number): readonly strin
   const [was, is] = [sum(({ before }) => before.cpuSeconds ?? 0, timed), sum(({ after }) => after.cpuSeconds ?? 0, timed)];
   return [
     `repositories: ${pairs.length}`,
-    `internal faults: ${both(({ faults }) => faults.length)}`,
+    `internal faults and other causes of incomplete runs: ${both(({ faults }) => faults.length)}`,
     `blocking findings: ${both((outcome) => blocking(outcome).length)}, ${lost} lost and ${changed.length - lost} gained`,
     `hotspots: ${both(({ hotspots }) => hotspots.length)}`,
     ...[...kinds].sort().map((kind) => `  ${kind}: ${both(({ hotspots }) => hotspots.filter(({ source }) => source === kind).length)}`),

@@ -22,7 +22,9 @@ function sweep(base: string, build: string, list = 'acme/shop\t0123abc\r\n', ...
 
 it('prints only totals for two builds that agree', () => {
   const { status, stdout } = sweep(buildWith(), buildWith());
-  expect(stdout).toMatch(/^repositories: 1\ninternal faults: 0 → 0\nblocking findings: 1 → 1, 0 lost and 0 gained\n[^]*ratio \d\.\d\d\n$/);
+  expect(stdout).toMatch(
+    /^repositories: 1\ninternal faults and other causes of incomplete runs: 0 → 0\nblocking findings: 1 → 1, 0 lost and 0 gained\n[^]*ratio \d\.\d\d\n$/,
+  );
   expect(status).toBe(0);
 });
 
@@ -36,7 +38,7 @@ it('names a blocking finding that is lost', () => {
 it('counts a build that gives no report as a fault', () => {
   const { status, stdout } = sweep(buildWith(), buildWith('--no-such-flag'));
   expect(stdout).toContain('! check ended with 2');
-  expect(stdout).toContain('internal faults: 0 → 1');
+  expect(stdout).toContain('internal faults and other causes of incomplete runs: 0 → 1');
   expect(status).toBe(1);
 });
 
