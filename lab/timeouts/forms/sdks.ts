@@ -408,10 +408,11 @@ export const otherSdkForms: Forms = {
     "client.payments.get('tr_dummy')",
     SILENCE_ONLY,
   ),
+  // Node refuses an IP address as the name of a TLS server.
   lightning: sdk(
     ['lightning'],
     `import lightning from 'lightning';
-    const { lnd } = lightning.authenticatedLndGrpc({ socket: host + ':' + port, macaroon: '00' });`,
+    const { lnd } = lightning.authenticatedLndGrpc({ socket: 'localhost:' + port, macaroon: '00' });`,
     'lightning.getPeers({ lnd })',
     SILENCE_ONLY,
   ),
