@@ -3,6 +3,14 @@ import { processIo } from './process-io.ts';
 import { run } from './run.ts';
 import { tuneV8 } from './v8-flags.ts';
 
+/** The oldest Node that has every built-in that we call. Some runtimes that work, such as Bun, give a version between this and 26. */
+const OLDEST_WORKING_NODE = 22;
+
+if (Number.parseInt(process.versions.node) < OLDEST_WORKING_NODE) {
+  process.stderr.write(`fallacies: Node 26 or later is needed, but this is Node ${process.versions.node}.\n`);
+  process.exit(2);
+}
+
 tuneV8();
 
 const mayCache = process.env.FALLACIES_CACHE !== '0' && !process.argv.includes('--no-cache');

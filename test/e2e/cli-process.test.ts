@@ -13,6 +13,15 @@ describe('the built command', () => {
     expect(runDist(['explain', 'require-timeout']).stdout).toMatch(/^# require-timeout\n/);
   });
 
+  it('names the Node that it needs on one that is too old', () => {
+    const pretend = "data:text/javascript,Object.defineProperty(process.versions,'node',{value:'20.19.0'})";
+    expect(spawnSync(process.execPath, ['--import', pretend, cliFile, 'rules'], { encoding: 'utf8' })).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: 'fallacies: Node 26 or later is needed, but this is Node 20.19.0.\n',
+    });
+  });
+
   it('exits with 0 under --fail-on never, 1 for findings and 2 for a missing path', () => {
     expect(runDist(['check', '--fail-on', 'never']).code).toBe(0);
     expect(runDist(['check']).code).toBe(1);
