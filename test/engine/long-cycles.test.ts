@@ -15,7 +15,7 @@ const NESTED = (call) => `try {
 } finally { job.done = true; }`;
 
 /** `step0` calls `step1`, and so on. The last one sends a request with no timeout. */
-function service(around, { isRing }) {
+function service(around: (call: string) => string, { isRing }) {
   const step = (index, body) => `async function step${index}(job) { ${body} }`;
   const steps = Array.from({ length: LENGTH }, (_, index) => step(index, around(`step${index + 1}(job.next)`)));
   return scratch({
@@ -34,7 +34,7 @@ it.each([
   ['a chain of deeply nested calls', NESTED, false],
 ])('runs every rule on %s that is longer than the limit of nested queries', async (_, around, isRing) => {
   const flags = rules.flatMap(({ id }) => ['--rule', id]);
-  const { findings, warnings = [], summary } = await checkJson(service(around, { isRing }), ...flags, '--show', 'hotspots');
+  const { findings, warnings, summary } = await checkJson(service(around, { isRing }), ...flags, '--show', 'hotspots');
   expect(warnings).toEqual([]);
   expect(summary.incomplete).toBeUndefined();
   expect(findings.map(({ rule, location }) => `${rule} ${location.start.line}`)).toContain('require-timeout 2');
@@ -42,5 +42,5 @@ it.each([
 
 it('reviews such a ring', async () => {
   const { stdout } = await fallacies(service(PLAIN, { isRing: true }), 'review', '--format', 'json');
-  expect(JSON.parse(stdout).looked.warnings).toEqual([]);
+  expect(JSON.parse(stdout)).toMatchObject({ looked: { warnings: [] } });
 });

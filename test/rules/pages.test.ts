@@ -25,7 +25,7 @@ describe.each(rules)('the page of $id', (rule) => {
   const isHeadline = headlineRules.includes(rule.id);
 
   it("begins with the rule's id, description and metadata", () => {
-    const definition = isHeadline ? [expect.stringMatching(/\*\*[\w ]+\*\* (?:is|means) /)] : [];
+    const definition = isHeadline ? [expect.stringMatching(/\*\*[\w ]+\*\* (?:is|means) /) as string] : [];
     expect(page.split('\n\n## ')[0].split('\n\n')).toEqual([`# ${rule.id}`, rule.description, ...definition, metadataLine(rule)]);
   });
 

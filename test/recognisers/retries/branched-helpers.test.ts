@@ -45,7 +45,7 @@ test('a further caller pays for each test of the helper, and not for each of its
 function helpersIn(text: string) {
   const program = programOf({ 'helper.ts': text });
   const unit = program.unit('helper.ts');
-  const { id } = unit.facts.functions.find(({ name }) => name === 'remember');
+  const id = unit.facts.functions.findIndex(({ name }) => name === 'remember');
   return { program, unit, id, helpers: helpersOf(program, { is: 'function', unit, function: id }) };
 }
 
