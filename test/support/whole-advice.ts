@@ -48,7 +48,9 @@ export async function adviceIn(files: ReadonlyMap<string, string>) {
       (saysAdjust ? words.split(DIRECTION) : [words]).flatMap(partsOf).every((part) => printed.includes(letters(part)));
     // An output may print one of several places that share a fix. One place's fix may be another's note.
     const isWhole = (action: string) =>
-      known.some(({ fix, notes = [] }) => [fix, ...notes].some((text) => text.includes(action)) && [fix, ...notes].every(has));
+      known.some(
+        ({ fix, notes = [] }) => [fix, ...notes].some((text) => letters(text).includes(letters(action))) && [fix, ...notes].every(has),
+      );
     // The sentences after the first are conditions.
     const actions = advised.filter(hasCautions).map(({ fix }) => fix.split('. ')[0]);
     return actions.filter(has).map((action) => ({ output, action, isWhole: isWhole(action) }));
