@@ -151,6 +151,7 @@ describe('a file that TypeScript objects to', () => {
     ['a Handlebars template', 'b.ts', 'export class {{ pascalCase name }}Service {}\n'],
     ['a placeholder in a name', 'b.ts', 'export const get{{Name}} = () => 1;\n'],
     ['an octal number', 'b.js', "import fs from 'node:fs';\nfs.mkdirSync('logs', 0755);\n"],
+    ["Babel's re-export of a default", 'b.js', "export user from './a';\nexport order, { kind } from './a';\n"],
     ['an octal escape', 'b.ts', "export const red = '\\033[31m';\n"],
     ['a script with an HTML comment', 'b.js', '<!-- hidden\nmodule.exports = 1;\n'],
     ['a script that names a variable await', 'b.js', "var await = require('asyncawait/await');\nmodule.exports = { await: await };\n"],
@@ -171,6 +172,7 @@ describe('a file that TypeScript objects to', () => {
     ],
     ['an error in a JSX attribute', 'b.tsx', "import 'express';\nexport const page = () => <p style={{ color: }} />;\n"],
     ['an error after an octal number', 'b.js', `const mode = 0755;\n${BROKEN}`],
+    ["an error after Babel's re-export", 'b.js', `export user from './a';\n${BROKEN}`],
     ['a Flow mark in TypeScript', 'b.ts', `// @flow\n${BROKEN}`],
   ])('is not checked in full with %s', async (_, name, text) => {
     const root = repository({ 'a.ts': CLEAN, [name]: text, 'fallacies.config.json': '{ "contexts": { "server": ["*"] } }' });
