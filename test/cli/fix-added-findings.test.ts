@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { analyse } from '../../src/engine/analyse.ts';
+import { Workspace } from '../../src/engine/index.ts';
 import { runCli } from '../support/run-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -128,6 +129,17 @@ describe('an edit that would add a blocking finding', () => {
     ]);
     const { text } = await fix(Object.fromEntries(files.flat()), '--unsafe');
     expect([text.match(/fixed first/g)?.length, text.match(/skipped second/g)?.length]).toEqual([4, 4]);
+  });
+
+  it('costs one more analysis, which also verifies the other edits', async () => {
+    const judge = vi.spyOn(Workspace.prototype, 'judge');
+    onTestFinished(() => judge.mockRestore());
+    const analysesWith = async (seconds: number) => {
+      judge.mockClear();
+      await fix({ 'job.ts': lockedJob(seconds) }, '--unsafe');
+      return judge.mock.calls.length;
+    };
+    expect(await analysesWith(20)).toBe((await analysesWith(120)) + 1);
   });
 
   it('is made once the lock is long enough', async () => {

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { FileContext } from '../../../rules/shared/core/finding.ts';
 import type { AnalysisOptions, Preset } from '../../engine/result.ts';
 import { Workspace } from '../../engine/workspace.ts';
@@ -93,12 +94,13 @@ function analyserOf(options: AnalysisOptions & Selection, session: Session): (te
   const { config } = session;
   const workspace = new Workspace({ ...options, ...(config !== undefined && { config }) });
   const known = new WeakMap<Texts, Results>();
-  let overlaid: readonly string[] = [];
+  let overlaid: Texts = new Map();
   return (texts) => {
-    const earlier = known.get(texts);
+    // The last trial in the search for a harmful edit often has the very edits of the next batch.
+    const earlier = known.get(isDeepStrictEqual(texts, overlaid) ? overlaid : texts);
     if (earlier !== undefined) return earlier;
-    for (const path of [...overlaid, ...texts.keys()]) workspace.update(path, texts.get(path));
-    overlaid = [...texts.keys()];
+    for (const path of [...overlaid.keys(), ...texts.keys()]) workspace.update(path, texts.get(path));
+    overlaid = texts;
     // The whole analysis would keep its program in memory while the next one is built.
     const {
       findings,
