@@ -98,7 +98,7 @@ function analyserOf(options: AnalysisOptions & Selection, session: Session): (te
   return (texts) => {
     // The last trial in the search for a harmful edit often has the very edits of the next batch.
     const earlier = known.get(isDeepStrictEqual(texts, overlaid) ? overlaid : texts);
-    if (earlier !== undefined) return earlier;
+    if (earlier !== undefined) return known.getOrInsert(texts, earlier);
     for (const path of [...overlaid.keys(), ...texts.keys()]) workspace.update(path, texts.get(path));
     overlaid = texts;
     // The whole analysis would keep its program in memory while the next one is built.
