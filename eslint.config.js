@@ -5,7 +5,7 @@ import { defineConfig, globalIgnores } from 'eslint/config';
 import tseslint from 'typescript-eslint';
 
 // The stages that compute from data alone. Hosts (src/cli, src/eslint), discovery and tooling touch the machine for them.
-const PURE = ['src/{extract,catalog,link,models,recognisers,report,contexts,reachability,settings,suppress,base}/**/*.ts', 'src/engine/analyse.ts', 'rules/**/*.ts', 'checklist/**/*.ts'];
+const PURE = ['src/{extract,catalog,link,models,recognisers,report,contexts,reachability,settings,suppress,gate,base}/**/*.ts', 'src/engine/analyse.ts', 'rules/**/*.ts', 'checklist/**/*.ts'];
 const TESTS = ['test/**/*.ts'];
 const TOOLING = ['scripts/**/*.mjs', 'bench/**/*.mjs', 'test/**/*.mjs', 'lab/**/*.mjs', '*.js', '*.config.ts'];
 

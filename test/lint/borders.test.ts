@@ -59,7 +59,18 @@ const crossings: Record<string, { readonly from: string; readonly code: string; 
   'answers-is-a-format': { from: 'checklist/answers/a.ts', code: "import { t } from '../../src/report/index.ts';" },
   'record-changes-need-no-host': { from: 'checklist/answers/record/a.ts', code: "import { t } from '../../../src/report/index.ts';" },
   'citations-compare-text': { from: 'checklist/citations/a.ts', code: "import { t } from '../../src/link/index.ts';" },
-  'baseline-compares-findings': { from: 'src/baseline/a.ts', code: "import { t } from '../report/index.ts';" },
+  'baseline-compares-findings': { from: 'src/gate/match/a.ts', code: "import { t } from '../../extract/index.ts';" },
+  'gate-reads-findings-and-facts': {
+    from: 'src/gate/follow/a.ts',
+    code: "import type { T } from '../../report/index.ts';",
+    may: ['src/gate/follow/b.ts', "import { t } from '../../extract/index.ts';"],
+  },
+  'traits-follow-no-move': { from: 'src/gate/describe/a.ts', code: "import { own as t } from '../follow/b.ts';" },
+  'only-checklist-shares-text': {
+    from: 'src/cli/shares-text.ts',
+    code: "import { t } from '../report/inner.ts';",
+    may: ['checklist/render/shares-text.ts', "import { t } from '../../src/report/inner.ts';"],
+  },
   'deployment-reads-manifests': { from: 'src/deployment/a.ts', code: "import { t } from '../report/index.ts';" },
   'system-joins-code-and-deployment': { from: 'src/system/a.ts', code: "import { t } from '../report/index.ts';" },
   'suppress-reads-comments': {
