@@ -189,6 +189,132 @@ const EXTRACTIONS: Readonly<Record<string, Edit>> = {
   ),
 };
 
+/** The ways in which a faulty call becomes a helper: the files before and after, and the one that exports the helper. */
+const HELPERS = {
+  'new function': { before: direct, after: (names) => ({ 'a.js': put(names) + sender(names, viaPut(names)) }) },
+  'new file': {
+    before: direct,
+    after: (names) => ({ 'a.js': IMPORT(`${names.fn}Put`) + sender(names, viaPut(names)), 'b.js': put(names) }),
+    home: 'b.js',
+  },
+  'new function with the text of the call': {
+    before: (names) => sender(names, `const to = id + note;`, sending('to')),
+    after: (names) => ({ 'a.js': sender(names, `const to = id + note;`, viaPut(names, 'to')) + asWritten(names) }),
+  },
+  'new function in the lines of the call': {
+    before: (names) => `export const ${names.fn} = (id, note) =>\n  fetch(${address(names)}, { method: 'PUT', body: note });\n`,
+    after: (names) => ({ 'a.js': `export const ${names.fn} = (id, note) =>\n  ${names.fn}Put(${address(names)}, note);\n${put(names)}` }),
+  },
+};
+const asWritten = ({ fn }) => `export async function ${fn}Put(to, note) { ${sending('to')} }\n`;
+const sound = (names) => fn(`${names.fn}Too`, sending(OTHER(names), LIMIT));
+const rerouted = (names) => fn(`${names.fn}Too`, viaPut(names, OTHER(names)));
+const from = (names, home = 'a.js') => `import { ${names.fn}Put } from './${home}';\n`;
+const SAFE = `export const safe = (to, body) => fetch(to, { method: 'PUT', body, ${LIMIT} });\n`;
+
+/** Where a sound call is before and after it is merged into that helper. Each extends the files of the helper. */
+const SOUND_CALLS = {
+  'the same file': {
+    before: (names, files) => ({ ...files, 'a.js': files['a.js'] + sound(names) }),
+    after: (names, files) => ({ ...files, 'a.js': files['a.js'] + rerouted(names) }),
+  },
+  'another file': {
+    before: (names, files) => ({ ...files, 'c.js': sound(names) }),
+    after: (names, files, home) => ({ ...files, 'c.js': from(names, home) + rerouted(names) }),
+  },
+  'a renamed file': {
+    before: (names, files) => ({ ...files, 'c.js': sound(names) }),
+    after: (names, files, home) => ({ ...files, 'd.js': from(names, home) + rerouted(names) }),
+  },
+  'a file that used a sound helper': {
+    before: (names, files) => ({
+      ...files,
+      'safe.js': SAFE,
+      'c.js': `import { safe } from './safe.js';\n${fn(`${names.fn}Too`, `await safe(${OTHER(names)}, note);`)}`,
+    }),
+    after: (names, files, home) => ({ ...files, 'safe.js': SAFE, 'c.js': from(names, home) + rerouted(names) }),
+  },
+};
+
+/** Each helper alone, beside a sound call that stays, and with each sound call merged into it. */
+function merges() {
+  return Object.fromEntries(
+    Object.entries(HELPERS).flatMap(([helper, { before, after, home }]) => [
+      [
+        `${helper} beside a sound call`,
+        edit(
+          0,
+          (names) => ({ 'a.js': before(names), 'c.js': sound(names) }),
+          (names) => ({ ...after(names), 'c.js': `// Sound.\n${sound(names)}` }),
+        ),
+      ],
+      ...Object.entries(SOUND_CALLS).map(([place, call]) => [
+        `${helper} that takes a sound call of ${place}`,
+        edit(
+          1,
+          (names) => call.before(names, { 'a.js': before(names) }),
+          (names) => call.after(names, after(names), home),
+        ),
+      ]),
+    ]),
+  );
+}
+
+const cached = ({ fn }) => `export const kept = (store, key) => store.${fn}Get(key);\n`;
+const peerClass = ({ fn }) => `export class Peer { ${fn}Get(to, body) { return fetch(to, { method: 'PUT', body }); } }\n`;
+const injected = (names, to) => `await id.peer.${names.fn}Get(${to}, note);`;
+
+const MERGES: Readonly<Record<string, Edit>> = {
+  ...merges(),
+  'extraction in a renamed file': edit(0, direct, (names) => ({ 'z.js': put(names) + sender(names, viaPut(names)) })),
+  'extraction out of a renamed file': edit(0, direct, (names) => ({
+    'z.js': IMPORT(`${names.fn}Put`) + sender(names, viaPut(names)),
+    'b.js': put(names),
+  })),
+  'extraction in a renamed file that takes a sound call': edit(
+    1,
+    (names) => ({ 'a.js': direct(names), 'c.js': sound(names) }),
+    (names) => ({ 'z.js': put(names) + sender(names, viaPut(names)), 'c.js': from(names, 'z.js') + rerouted(names) }),
+  ),
+  'sound call that moves to an old helper': edit(
+    0,
+    (names) => ({ 'a.js': put(names) + sender(names, viaPut(names)), 'c.js': sound(names) }),
+    (names) => ({ 'a.js': put(names) + sender(names, viaPut(names)), 'c.js': from(names) + rerouted(names) }),
+  ),
+  // A baseline cannot tell this from a helper that is renamed.
+  'function that is made general, and takes a sound call': edit(
+    1,
+    (names) => ({ 'a.js': `export const ${names.fn} = (to, body) => fetch(to, { method: 'PUT', body });\n`, 'c.js': sound(names) }),
+    (names) => ({ 'a.js': put(names), 'c.js': from(names) + rerouted(names) }),
+    0,
+  ),
+  // Nor can it tell that the other call is old.
+  'extraction into a method with the name of another': edit(
+    0,
+    (names) => cached(names) + direct(names),
+    (names) => ({
+      'a.js': `${IMPORT('Peer')}const peer = new Peer();\n${cached(names)}${sender(names, `await peer.${names.fn}Get(${address(names)}, note);`)}`,
+      'b.js': peerClass(names),
+    }),
+    1,
+  ),
+  'extraction into an injected method, beside an added call of another': edit(
+    0,
+    direct,
+    (names) => ({ 'a.js': sender(names, injected(names, address(names))), 'gateway.js': peerClass(names), 'c.js': cached(names) }),
+    1,
+  ),
+  'extraction into an injected method that takes a sound call': edit(
+    1,
+    (names) => ({ 'a.js': direct(names), 'c.js': sound(names) }),
+    (names) => ({
+      'a.js': sender(names, injected(names, address(names))),
+      'gateway.js': peerClass(names),
+      'c.js': fn(`${names.fn}Too`, injected(names, OTHER(names))),
+    }),
+  ),
+};
+
 const get = (to: string, more = ''): string => `await fetch(${to}, { ${more} });`;
 const getting = (names: Names): string => sender(names, get(address(names)));
 
@@ -305,4 +431,4 @@ const PAYMENTS: Readonly<Record<string, Edit>> = {
   'retried payments merged with a third': edit(1, twoRetries, (names) => wrapped(names, '/charges', '/refunds', '/payouts')),
 };
 
-export const PLACE_TAKERS: Readonly<Record<string, Edit>> = { ...EXTRACTIONS, ...REPLACEMENTS, ...PAYMENTS };
+export const PLACE_TAKERS: Readonly<Record<string, Edit>> = { ...EXTRACTIONS, ...MERGES, ...REPLACEMENTS, ...PAYMENTS };
