@@ -9,7 +9,7 @@ const STRING = String.raw`(?<quote>['"\x60])(?<secret>(?:\\.|(?!\k<quote>)[^\\\n
 const PATTERNS: readonly RegExp[] = [
   // password: 'x', env.TOKEN ?? 'x', set('Authorization', 'x'), auth('x')
   new RegExp(
-    String.raw`${NAME}(?:['"]?\]?(?:: string)?\s{0,40}(?:[:(]|!?={1,3}|\?\?=?|\|\|=?)|(?<=[([]['"][\w-]{1,40})['"],)\s{0,80}${STRING}`,
+    String.raw`${NAME}(?:['"]?\]?(?:: string)?\s{0,40}(?:[:(]|!?={1,3}|\?\?=?|\|\|=?)|(?<=[([]['"][\w-]{1,40})['"],)\s{0,80}(?!['"\x60] \+ )${STRING}`,
     'dgi',
   ),
   new RegExp(String.raw`\b(?:createHmac|jwt\.sign|jwt\.verify|auth|login)\((?:\{[^{}]{0,200}\}|[^,(){}]{1,80}),\s{0,80}${STRING}`, 'dg'),

@@ -1,4 +1,4 @@
-/** Finds the parts of URLs that may be credentials, whatever they are called: the user, the password and the query's values. */
+/** Finds the parts of URLs that may be credentials, whatever they are called: the user, the password and the query's values, also under `params`. */
 
 type Range = readonly [start: number, end: number];
 
@@ -6,11 +6,11 @@ const INTERPOLATION = String.raw`\$\{(?:[^{}\n]|\{[^{}\n]{0,100}\}){0,200}\}`;
 /** One character of a URL in a string, or a whole `${…}`. */
 const partWithout = (others: string): string => String.raw`(?:${INTERPOLATION}|(?!\$\{)[^\s'"\x60${others}])`;
 
-/** Before a later `@`, only a port tells `http://api:3000/users/a@b` from a user whose password has a slash. */
+/** Before a later `@`, only a port and a second slash tell `http://api:3000/users/a@b` from a user whose password has a slash. */
 const PORT = String.raw`(?:\d{1,5}|${INTERPOLATION})`;
 const HOST = String.raw`(?:\[[\da-f:]{2,45}\]|${partWithout(':/')}{0,100})`;
 const QUERY_START = String.raw`\?\w{1,40}=\w`;
-const WEB_HOST = String.raw`(?<=(?:http|ws)s?://)${HOST}(?:[/?#]|:${PORT}(?:/|${QUERY_START}))`;
+const WEB_HOST = String.raw`(?<=(?:http|ws)s?://)${HOST}(?:[/?#]|:${PORT}(?:/(?!${partWithout('/?#@')}{1,300}@)|${QUERY_START}))`;
 /** In any scheme, `/@me` and `/shop?user=app@server` follow a host. */
 const WITH_HOST = String.raw`${WEB_HOST}|${HOST}(?::${PORT})?/(?:@|[\w-]{0,64}${QUERY_START})`;
 const USER = new RegExp(
@@ -24,6 +24,17 @@ const QUERY_VALUE = new RegExp(
   'dg',
 );
 
+const TEXT = String.raw`(?<quote>['"\x60])(?<secret>(?:\\.|(?!\k<quote>)[^\\\n]){0,1000})\k<quote>`;
+/** `'?apikey=' + 'x'` */
+const APPENDED_VALUE = new RegExp(String.raw`(?<name>[\w.-]{0,80})=['"\x60]\s{0,80}\+\s{0,80}${TEXT}`, 'dg');
+/** The opening of `params: { appid: 'x' }`, or of `const params = { … }`. */
+const PARAMS = /\bparams['"]?\s{0,8}[:=]\s{0,80}(?:new URLSearchParams\()?(?=\{)/g;
+/** A comment, a quoted key, a brace, or a literal with the key before it. */
+const PART_OF_PARAMS = new RegExp(
+  String.raw`// .{0,200}|(?<=[{,]\s{0,80})['"][^'"\n]{1,80}['"](?=:)|(?<brace>[{}])|(?:\b(?<name>\w{1,80}): ?)?(?:${TEXT}|\b(?<secret>\d{6,40})\b)`,
+  'dg',
+);
+
 const SHORT_NUMBER_OR_BOOLEAN = /^(?:-?\d{1,5}|true|false)$/i;
 /** The options that findings are about: timeouts and waits, TLS, and the reads of MongoDB and Consul. */
 const OPTION_OF_RULES = /timeout|^(?:wait\w*|block|follow|feed|ssl|tls|ssl_?mode|sslaccept|readPreference|passing)$/i;
@@ -32,10 +43,25 @@ const OPTION_VALUE = /^[\w.-]{1,20}$/;
 const FALLBACK = /(?<=\$\{(?:\w{1,80}:(?:[-=]|(?![-=]))|[A-Z\d_]{1,80}-))[^${}]+|(?<=(?:\|\||\?\?) ?')[^']+|(?<=(?:\|\||\?\?) ?")[^"]+/g;
 
 export function secretsInUrls(text: string): readonly Range[] {
-  const values = [...text.matchAll(QUERY_VALUE)].filter(({ groups: { name = '', secret = '' } = {} }) => !isOption(name, secret));
+  const values = [...text.matchAll(QUERY_VALUE), ...text.matchAll(APPENDED_VALUE), ...literalsUnderParams(text)].filter(
+    ({ groups: { name = '', secret = '' } = {} }) => !isOption(name, secret),
+  );
   return [...text.matchAll(USER), ...values].flatMap(({ indices, groups }) =>
     literalParts(groups?.secret ?? '', indices?.groups?.secret?.[0] ?? 0),
   );
+}
+
+function* literalsUnderParams(text: string): Generator<RegExpExecArray> {
+  for (const { index, 0: opening } of text.matchAll(PARAMS)) {
+    const parts = new RegExp(PART_OF_PARAMS);
+    parts.lastIndex = index + opening.length;
+    let depth = 0;
+    for (const part of text.matchAll(parts)) {
+      if (part.groups?.brace !== undefined) depth += part.groups.brace === '{' ? 1 : -1;
+      if (depth === 0) break;
+      yield part;
+    }
+  }
 }
 
 function isOption(name: string, value: string): boolean {

@@ -18,6 +18,7 @@ it.each([
   ['amqp://${encode(user, 1)}:ab@queue', 'amqp://${encode(user, 1)}:**@queue'],
   ['postgres://${DB_USER:-app}:${DB_PW:-hunter2}@db/shop', 'postgres://${DB_USER:-***}:${DB_PW:-*******}@db/shop'],
   ['db://${USER-app}:${PW:ab}${MORE:=cd}@db', 'db://${USER-***}:${PW:**}${MORE:=**}@db'],
+  ['https://app:123/ab@a.dev/v1', 'https://***:******@a.dev/v1'],
   ['https://app:12#ab@a.dev/v1', 'https://***:*****@a.dev/v1'],
   ['https://app:12?ab@a.dev/v1', 'https://***:*****@a.dev/v1'],
   ['http://api:3000?to=a@b.dev&page=${page-1}', 'http://api:3000?to=*******&page=${page-1}'],
@@ -58,6 +59,25 @@ it.each(['a&&b==c', 'const f = a?b=>c:d', 'flags&mask===mask', 'a?.b===c', Strin
     expect(maskedSlice('a.js', code, 0, code.length)).toBe(code);
   },
 );
+
+it.each([
+  ["get(url, { params: { appid: 'abc', page: 2 }, method: 'GET' })", "get(url, { params: { appid: '***', page: 2 }, method: 'GET' })"],
+  [
+    "params: { 'x-id': \"ab\", deep: { pin: 123456 }, q: `a${b}` }, c: 'd'",
+    "params: { 'x-id': \"**\", deep: { pin: ****** }, q: `*${b}` }, c: 'd'",
+  ],
+  [
+    "const params = {\n  // it's }\n  key: env.KEY ?? 'ab',\n  wait: '30s',\n};",
+    "const params = {\n  // it's }\n  key: env.KEY ?? '**',\n  wait: '30s',\n};",
+  ],
+  [
+    "fetch('https://a.dev/v3?apikey=' + 'abc' + '&sslmode=' + 'require')",
+    "fetch('https://a.dev/v3?apikey=' + '***' + '&sslmode=' + 'require')",
+  ],
+  ["fetch('https://a.dev/v3?apikey=' + key + '&a')", "fetch('https://a.dev/v3?apikey=' + key + '&a')"],
+])('masks the query values of %s', (code, expected) => {
+  expect(maskedSlice('a.js', code, 0, code.length)).toBe(expected);
+});
 
 it('shows no character of any user or password', async () => {
   const letters = (more: string) => fc.stringMatching(new RegExp(`^[A-Z][A-Z\\d${more}]{0,40}$`));
