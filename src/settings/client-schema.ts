@@ -4,7 +4,7 @@ import type { Violation } from './violations.ts';
 export const CLIENT_KINDS = ['remote-call', 'client', 'retry', 'lock'] as const;
 type ClientKind = (typeof CLIENT_KINDS)[number];
 
-/** An own client, wrapper, retry helper or lock, as its users describe it. What is left out is taken to be in order. */
+/** An own client, wrapper, retry helper or lock, as its users describe it. What is left out is taken to be in order, except for the effect. */
 export interface ClientSetting {
   readonly module: string;
   readonly export: string;
@@ -79,7 +79,8 @@ export const clientSchema: Schema = {
     },
     effect: {
       enum: ['read', 'idempotent', 'write', 'unknown'],
-      description: 'The side effect of the call, which decides whether it is safe to retry.',
+      description:
+        'The side effect of the call, which decides whether it is safe to retry. If omitted, it is inferred as without the entry.',
     },
     runs: { ...position, description: 'Position of the callback that is retried (default 0) or that runs under the lock.' },
     attempts: {

@@ -96,3 +96,40 @@ describe('clients declared in the settings', () => {
     );
   });
 });
+
+describe('an entry without an effect', () => {
+  const retried = (imports: string, call: string) =>
+    `import retry from 'p-retry';\n${imports}\nexport const pay = (order) => retry(() => ${call}, { retries: 3, randomize: true });\n`;
+  const OWN = `export const settle = (order) =>
+    fetch('https://bank.example/charges', { method: 'POST', body: JSON.stringify(order), signal: AbortSignal.timeout(5000) });`;
+  const CHARGE = retried("import { charge } from '@acme/pay';", 'charge({ amount: order.amount })');
+
+  it.each([
+    ['a package', CHARGE, { module: '@acme/pay', export: 'charge', is: 'remote-call' }],
+    [
+      'a client',
+      retried("import { connect } from '@acme/pay'; const till = connect();", 'till.charge({ amount: order.amount })'),
+      { module: '@acme/pay', export: 'connect', is: 'client' },
+    ],
+    [
+      'a function of the repository',
+      retried("import { settle } from './bank.js';", 'settle(order)'),
+      { module: 'bank', export: 'settle', is: 'remote-call' },
+    ],
+    [
+      'a library of the catalog',
+      retried("import axios from 'axios';", "axios.post('https://bank.example/charges', order, { timeout: 5000 })"),
+      { module: 'axios', export: 'default.post', is: 'remote-call' },
+    ],
+  ])('keeps the retried payment of %s', async (_name, use, entry) => {
+    const files = { 'use.js': use, 'bank.js': OWN };
+    const without = await findingsIn(files);
+    expect(without).toContain('use.js:3 require-idempotency-key');
+    expect(await findingsIn({ ...files, 'fallacies.config.json': JSON.stringify({ clients: [entry] }) })).toEqual(without);
+  });
+
+  it('differs from one that calls the payment idempotent', async () => {
+    const clients = [{ module: '@acme/pay', export: 'charge', is: 'remote-call', effect: 'idempotent' }];
+    expect(await findingsIn({ 'use.js': CHARGE, 'fallacies.config.json': JSON.stringify({ clients }) })).toEqual([]);
+  });
+});

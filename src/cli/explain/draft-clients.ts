@@ -36,7 +36,7 @@ function linesOf({ name, is, use }: Draft, fields: readonly string[]): readonly 
   return [`  - module: ${JSON.stringify(use.module)}`, ...all.map((field) => `    ${field}`)];
 }
 
-/** An entry ends what the rules presume about a call, and without an effect no retry of it is reported. */
+/** A name shows the effect of few calls, so the draft asks for it. */
 function effectField(calls: readonly PackageUse[]): string {
   const isRead = calls.some(({ effect }) => effect === 'read') && !calls.some(({ effect }) => effect === 'write');
   return `effect: ${isRead ? 'read' : 'write'} # assumed; is it read, idempotent or write?`;

@@ -2,13 +2,28 @@
 import { defineSummary } from '../../link/callgraph/index.ts';
 import { DATABASE_CALL, NON_IDEMPOTENT_CLIENT_METHOD, REPEATABLE_CLIENT_CALL } from '../../link/heuristics/index.ts';
 import { isUsedAsPromise, type FileUnit, type FunctionId } from '../../link/ir/index.ts';
-import { callees, calleeText, type Callee, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
+import {
+  callees,
+  calleeText,
+  undescribedCallees,
+  type Callee,
+  type CallRef,
+  type OperationCallee,
+  type Program,
+} from '../../link/values/index.ts';
 import { callsRunNow, isWaitedFor } from '../calls/index.ts';
 import { injectedClientCall } from './injected-clients.ts';
 import { isOwnStore, outgoingOf, type Outgoing } from './outgoing.ts';
 import { calleesByCallers } from './parameter-callees.ts';
 import { populatedSave } from './populated-documents.ts';
-import { presumedPaymentOperation, remoteByName, sentByMailAdapter, sentByPackage, sentByUnresolvedClient } from './unresolved-clients.ts';
+import {
+  presumedPaymentOperation,
+  presumeRemoteWrite,
+  remoteByName,
+  sentByMailAdapter,
+  sentByPackage,
+  sentByUnresolvedClient,
+} from './unresolved-clients.ts';
 
 /**
  * Like `callees`, but replaces an unresolved callee with the method that all callers pass, or the remote operation that it is
@@ -18,7 +33,9 @@ export function presumedCallees(program: Program, ref: CallRef): readonly Callee
   const called = callees(program, ref);
   const passed = calleesByCallers(program, ref, called);
   if (passed.every(({ is }) => is === 'function')) return passed;
-  return called.map((callee) => presumedRemote(program, ref, callee) ?? callee);
+  // The source of a described function still shows its effect.
+  const sources = called.flatMap((callee) => undescribedCallees(program, ref, callee)).filter(({ is }) => is === 'function');
+  return [...called.map((callee) => presumedRemote(program, ref, callee) ?? callee), ...sources];
 }
 
 /**
@@ -26,7 +43,8 @@ export function presumedCallees(program: Program, ref: CallRef): readonly Callee
  * receiver and method, or the arguments of an uncatalogued constructor or package function.
  */
 export function presumedRemote(program: Program, ref: CallRef, callee: Callee): OperationCallee | undefined {
-  if (callee.is === 'operation' || callee.is === 'function' || callee.is === 'class') return undefined;
+  if (callee.is === 'operation') return inferredWithoutEntry(program, ref, callee);
+  if (callee.is === 'function' || callee.is === 'class') return undefined;
   return (
     passedByCallers(program, ref, callee) ??
     populatedSave(program, ref) ??
@@ -36,6 +54,14 @@ export function presumedRemote(program: Program, ref: CallRef, callee: Callee): 
     sentByMailAdapter(ref, [callee]) ??
     presumedPaymentOperation(ref, callee)
   );
+}
+
+/** An entry of the settings that gives only the timeout of `charge` leaves it a payment. */
+function inferredWithoutEntry(program: Program, ref: CallRef, described: OperationCallee): OperationCallee | undefined {
+  return undescribedCallees(program, ref, described)
+    .map((callee) => (callee.is === 'operation' ? callee : (presumedRemote(program, ref, callee) ?? presumeRemoteWrite(ref, callee))))
+    .filter((callee) => callee.is === 'operation')
+    .find(({ operation }) => operation.is === 'remote-call');
 }
 
 /** A remote call on an untyped parameter, for which the known callers all pass a client of one library. */
