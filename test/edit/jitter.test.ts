@@ -108,8 +108,7 @@ describe('jitter for a hand-written delay', () => {
   });
 
   it.each([
-    'const wait = 100 * 2 ** attempt; if (wait > 900) throw error; await sleep(wait);',
-    'const wait = 100 * 2 ** attempt; console.warn(attempt); options.total += wait; await sleep(wait);',
+    'const wait = 100 * 2 ** attempt; console.warn(attempt); await sleep(wait);',
     'const wait = attempt * 1000; console.warn(`attempt ${attempt} of ${options.max}`); await sleep(wait);',
   ])('leaves the constant alone in %s', async (wait) => {
     expect((await fix(loop(wait))).edited).toContain(wait.replace('sleep(wait)', 'sleep(Math.ceil(wait * (1 + Math.random() / 2)))'));
@@ -132,6 +131,24 @@ describe('jitter for a hand-written delay', () => {
       edited: code,
       stdout: expect.stringMatching(/^No file was changed. 1 finding left to fix by hand/) as string,
     });
+  });
+
+  it.each([
+    loop('const wait = 100 * 2 ** attempt; await options.store.pexpire(url, wait + 1500); await sleep(wait);'),
+    loop('await options.store.pexpire(url, options.delay * 2); await sleep(options.delay * 2);'),
+    loop('const seconds = 2 ** attempt; await options.store.expire(url, seconds + 1); await sleep(seconds * 1000);'),
+    loop('const wait = 100 * 2 ** attempt; options.total += wait; await sleep(wait);'),
+    loop('const wait = 100 * 2 ** attempt; await sleep(wait); waited += wait;').replace('for (', 'let waited = 0; for ('),
+    loop('const wait = 100 * 2 ** attempt; if (Date.now() + wait > options.deadline) throw error; await sleep(wait);'),
+  ])('makes no edit if other code relies on the delay: %#', async (code) => {
+    expect((await fix(code)).edited).toBe(code);
+  });
+
+  it.each([
+    loop('await sleep(wait); wait = Math.min(wait * 2, 900);').replace('for (', 'let wait = 100; for ('),
+    `const WAIT = 700; export const rest = () => sleep(WAIT); ${loop('await sleep(WAIT);')}`,
+  ])('edits a delay that only sets the next one, or that another pause shares: %#', async (code) => {
+    expect((await fix(code)).edited).toContain('Math.random()');
   });
 
   it('edits the fallback, and not the branch for Retry-After', async () => {

@@ -7,9 +7,9 @@ import { waitsOf } from '../../../models/sleep/index.ts';
 import type { Path } from '../conditions/path.ts';
 import { mayBeExactDelay } from '../delays/exact-delay.ts';
 import { MAX_TIMER_MS } from '../delays/shape.ts';
+import { placeForJitter } from './delay-uses.ts';
 import { delayOf, delayTimesOf, type Timer } from './delay.ts';
 import type { RetryPaths } from './failure-paths.ts';
-import { loggedInitialiser } from './logged-delay.ts';
 
 /** The change of a wait's argument. */
 interface WaitChange extends DelayChange {
@@ -31,22 +31,17 @@ export function jitterEdit(retry: RetryPaths, attempts: RetryConstruct['attempts
   }
   const changes = new Map<number, DelayChange>();
   for (const wait of new Map(waits.map((one) => [one.call, one])).values()) {
-    const span = spanKeepingLogsTrue(retry, wait, waits);
+    const span = spanToEdit(retry, wait, waits);
     if (span === undefined) return {};
     changes.set(span[0], { span, mayOverflow: wait.mayOverflow });
   }
   return changes.size === 0 ? {} : { delayChanges: [...changes.values()] };
 }
 
-/** Jitter in the argument would leave `log(wait); await sleep(wait);` stating a delay that is not waited. */
-function spanKeepingLogsTrue(
-  { program, scope: { unit }, iteration }: RetryPaths,
-  wait: WaitChange,
-  all: readonly WaitChange[],
-): Span | undefined {
+function spanToEdit({ program, scope: { unit }, iteration }: RetryPaths, wait: WaitChange, all: readonly WaitChange[]): Span | undefined {
   const retry = iteration.body ?? unit.function(wait.within)?.span ?? wait.span;
-  const found = loggedInitialiser(program, { unit, id: wait.delay, waits: all.map(({ call }) => call), retry });
-  return found === 'unlogged' ? wait.span : found;
+  const found = placeForJitter(program, { unit, id: wait.delay, waits: all.map(({ call }) => call), retry });
+  return found === 'at-wait' ? wait.span : found;
 }
 
 /** Assumed where the first delay is unresolved or zero, and where the factor of a growing delay is unresolved. */
