@@ -7,9 +7,9 @@ import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
 const CRASH = 'goes unhandled';
-const CLEANUP = /would (?:skip|leave) .* at \w\.js:\d/;
+const CLEANUP = /would skip .* at \w\.js:\d/;
 const RESPONSE = 'reads `error.response`';
-const STORED = 'The promise is stored';
+const STORED = 'is kept for later';
 const DEFAULT = /The handler at b\.js:\d turns a timeout into a fixed value/;
 const CAUSE = 'reads `error.cause`';
 const WRITE = 'can cancel a write';
@@ -58,11 +58,25 @@ describe('an edit has a caution only if a caller shows a harm', () => {
     expect(await editOf(service(files))).toMatch(CRASH);
   });
 
-  it('follows a fallback value into a promise that is stored', async () => {
-    const source = `let ready;\nconst settings = () => load().catch(() => null);
-      async function start() { const found = await settings(); return found; }
-      export const get = () => (ready ??= start());`;
-    expect(await editFor(source)).toMatch(STORED);
+  const RATES = 'let loading;\nconst rates = () => (loading ??= load().finally(() => { loading = undefined; }));\n';
+  const SERVICE = `class Rates { get() { this.pending ??= load().finally(() => { this.pending = undefined; }); return this.pending; } }
+    const rates = () => new Rates().get();\n`;
+  const BY_KEY = `const pending = new Map();
+    function rates(key) { if (!pending.has(key)) pending.set(key, load().finally(() => pending.delete(key))); return pending.get(key); }\n`;
+
+  it.each([RATES, SERVICE, BY_KEY])('follows a promise that is kept and cleared to its readers: %s', async (keeper) => {
+    expect(await editFor(`${EXPRESS}${keeper}app.get('/', async () => { await rates(); });`)).toMatch(CRASH);
+    expect(await editFor(`${FASTIFY}${keeper}app.get('/', async () => { await rates(); });`)).toBe(NONE);
+  });
+
+  it.each([
+    'export const ready = load();',
+    'export async function start(context) { context.ready = load(); await context.ready; context.ready = null; }',
+    'const ready = load();\nexport async function get() { try { return await ready; } catch (error) { console.warn(error); } }',
+  ])('keeps the edit out of the printed command if the readers may not catch in time: %s', async (keeper) => {
+    const root = service({ 'a.js': LOAD, 'b.js': `import { load } from './a.js';\n${keeper}` });
+    expect(await editOf(root)).toMatch(STORED);
+    expect((await fallacies(root, 'check')).stdout.match(/fix --unsafe.*/g)).toEqual([expect.stringContaining('--dry-run')]);
   });
 });
 
@@ -88,7 +102,12 @@ describe('a handler that puts a fixed value in place of the reply', () => {
 describe('an edit has a caution if its error would skip cleanup, or a handler expects a response', () => {
   it.each([
     [CLEANUP, 'running = true; await load(); running = false;'],
-    [CLEANUP, 'if (running) return; running = true; await load();'],
+    [CLEANUP, "state.phase = 'busy'; await load(); state.phase = 'idle';"],
+    [NONE, 'if (running) return; running = true; await load();'],
+    [NONE, 'state.cursor ??= 0; await load(); state.cursor = id;'],
+    [NONE, 'state.page = 0; await load(); state.page += 1;'],
+    [NONE, 'await load(); state.left -= id;'],
+    [NONE, 'await load(); active.delete(id);'],
     [CLEANUP, 'state.active++; await load(); state.active--;'],
     [CLEANUP, 'active.add(id); await load(); active.delete(id);'],
     [CLEANUP, 'running = true; try { await load(); } catch { return; } running = false;'],
@@ -195,4 +214,40 @@ it.each([
 ])('%s: JavaScript with the types of Node 14, on Node %s', async (expected, node) => {
   const manifest = { engines: { node }, devDependencies: { '@types/node': '^14.18.0' } };
   expect(await editOf(service({ 'a.js': LOAD, 'package.json': JSON.stringify(manifest) }))).toContain(expected);
+});
+
+describe('a write inside a retry of the project', () => {
+  const RETRIED = /sent again by the retry at b\.js:\d/;
+  const SEND = 'export const send = (method) => fetch(`${process.env.CI}/pipeline`, { method });\n';
+  const PAUSE = 'await new Promise((done) => setTimeout(done, Math.random() * 2 ** attempt));';
+  const loop = (body: string) => `for (let attempt = 0; attempt < 3; attempt++) { ${body} ${PAUSE} }`;
+  const HELPER = `async function insist(work) { ${loop('try { return await work(); } catch {}')} }`;
+
+  it.each([
+    [RETRIED, loop("try { return await send('POST'); } catch {}")],
+    [RETRIED, "return insist(() => send('POST'));"],
+    [RETRIED, "return pRetry(() => send('POST'), { retries: 2 });"],
+    [NONE, "return insist(() => send('GET'));"],
+    [NONE, "await insist(() => send('GET')); return send('POST');"],
+    [NONE, loop("const reply = await send('POST'); if (reply.status !== 429) return reply;")],
+  ])('%s: %s', async (expected, body) => {
+    const caller = `import pRetry from 'p-retry';\nimport { send } from './a.js';\n${HELPER}\nexport async function run() { ${body} }`;
+    expect(await editOf(service({ 'a.js': SEND, 'b.js': caller }))).toMatch(expected);
+  });
+});
+
+describe('an edit on a guess', () => {
+  it.each([
+    [
+      'add up to about 111 s before jitter, in place of 2 s',
+      "import retry from 'p-retry';\nexport const run = (url) => retry(() => fetch(url, { signal: AbortSignal.timeout(300) }), { retries: 10, factor: 1, minTimeout: 200 });",
+    ],
+    ['a factor of 1,000', "import got from 'got';\nexport const run = (url) => got(url, { timeout: { request: 20 } });"],
+  ])('needs --unsafe, and has a caution: %s', async (caution, source) => {
+    const root = service({ 'a.js': source });
+    await fallacies(root, 'fix', '--rule', 'require-backoff', '--rule', 'no-ineffective-timeout');
+    expect(readFileSync(join(root, 'a.js'), 'utf8')).toBe(source);
+    expect((await fallacies(root, 'fix', '--unsafe')).stdout).toContain(caution);
+    expect(readFileSync(join(root, 'a.js'), 'utf8')).not.toBe(source);
+  });
 });

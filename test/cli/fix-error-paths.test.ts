@@ -9,7 +9,8 @@ import { scratch } from '../support/scratch.ts';
 const CRASH = 'goes unhandled';
 const NO_LISTENER = "no `'error'` listener";
 const EXIT = 'through `process.exit`';
-const STORED = 'The promise is stored';
+const STORED = 'is kept for later';
+const FALLBACK = 'a fixed value';
 const NO_REPLY = 'reads the reply';
 
 const service = (files: Record<string, string>, more: object = {}) =>
@@ -61,8 +62,10 @@ const USES = [
   [CRASH, 'await new Promise(async (resolve) => resolve(await load(url)));'],
   [CRASH, 'load(url).then(() => { kept = false; });'],
   [CRASH, '(async () => { kept = true; await load(url); kept = false; })();'],
+  [NONE, 'kept ??= load(url).finally(() => { kept = undefined; }); return kept;'],
+  [NONE, 'kept ??= load(url).catch((error) => { kept = undefined; throw error; }); return kept;'],
   [STORED, 'kept ??= load(url); return kept;'],
-  [STORED, 'kept ??= load(url).catch(() => null); return kept;'],
+  [FALLBACK, 'kept ??= load(url).catch(() => null); return kept;'],
   [STORED, 'if (!cache.has(url)) cache.set(url, load(url)); return cache.get(url);'],
   [STORED, 'return (cache[url] ||= load(url));'],
   [STORED, 'const memo = (make) => (kept ??= make()); return memo(() => load(url));'],

@@ -27,7 +27,7 @@ const advisesTimeout = (rule: string, messageId?: string): boolean =>
 
 const LIMIT = /signal|abort|deadline|(?<!max|min|set)timeout/gi;
 
-/** The timeouts and signals that an edit adds without `--unsafe`, with or without a configured duration. A corrected unit adds none. */
+/** What an edit does without `--unsafe`, with or without a configured duration, beyond adding jitter or an error listener. */
 function newFailuresOfPlainEdit(finding: Judged['findings'][number], text: string): readonly string[] {
   const countIn = (code: string): number => code.match(LIMIT)?.length ?? 0;
   const edits: readonly (Edit | undefined)[] = [editFor(finding, text, {}), editFor(finding, text, { suggestedTimeout: 9000 })];
@@ -35,10 +35,8 @@ function newFailuresOfPlainEdit(finding: Judged['findings'][number], text: strin
     .filter((edit) => edit !== undefined && edit.reason === undefined)
     .flatMap((edit): readonly Replacement[] => edit.replacements)
     .filter(({ start, end, text: added }) => {
-      const mayCorrectUnit =
-        finding.rule === 'no-ineffective-timeout' && added.replace(/\d[\d_.]*/, '') === text.slice(start, end).replace(/\d[\d_.]*/, '');
-      const isAboutLimits = ['require-timeout', 'no-ineffective-timeout', 'propagate-deadline'].includes(finding.rule);
-      return isAboutLimits ? !mayCorrectUnit : countIn(added) > countIn(text.slice(start, end));
+      const mayBePlain = ['require-jitter', 'require-error-listener'].includes(finding.rule);
+      return !mayBePlain || countIn(added) > countIn(text.slice(start, end));
     })
     .map(({ text: added }) => `${finding.rule} at line ${finding.location.start.line}: ${added}`);
 }

@@ -5,8 +5,8 @@ import { contextOption, failOnOption } from '../options.ts';
 import type { Session } from '../session.ts';
 
 const HELP = `
-Adds jitter, backoff and error listeners. With --unsafe it also adds timeouts and passes signals on, because these give
-a call a new way to fail. An edit is kept only if a new analysis shows that it clears its finding and adds no type
+Adds jitter and error listeners. With --unsafe it also adds timeouts and backoff and passes signals on, because these
+change when a call fails. An edit is kept only if a new analysis shows that it clears its finding and adds no type
 error and no finding of medium severity or above. Suppressed findings are left alone.
 Without a path it edits the whole repository, also from a subdirectory.
 The exit code is decided by the findings that remain.
@@ -25,7 +25,7 @@ export function addFix(program: Command, session: Session): void {
     .argument('[paths...]', 'files, directories or globs to edit, or FILE:LINE for the findings that start there')
     .option('--rule <id>', 'fix this rule only; may be given several times', (id, ids?: string[]) => [...(ids ?? []), id])
     .option('--dry-run', 'print a diff and write nothing')
-    .option('--unsafe', 'also add timeouts and pass signals on, which gives calls a new way to fail')
+    .option('--unsafe', 'also add or correct timeouts, add backoff and pass signals on, which changes when calls fail')
     .addOption(presetOption())
     .addOption(contextOption())
     .addOption(failOnOption().default('medium'))

@@ -45,11 +45,11 @@ export interface FixContext {
   readonly analyseAll: (texts: Texts) => Results;
   /** Says which of the first findings to leave alone. */
   readonly spare: (findings: readonly Finding[]) => readonly Finding[];
-  /** Also apply the edits that give a call a new way to fail. */
+  /** Also apply the edits that change when a call fails. */
   readonly unsafe: boolean;
 }
 
-/** The reason for skipping an edit that gives a call a new way to fail. */
+/** The reason for skipping an edit that changes when a call fails. */
 const NEEDS_UNSAFE = 'needs --unsafe';
 
 /** The findings that are left only because their edit is unsafe. */

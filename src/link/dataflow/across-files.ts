@@ -126,13 +126,13 @@ function throughFields({ unit, id }: Ref): readonly Ref[] {
   );
 }
 
-function readsOfField(unit: FileUnit, object: ValueId, property: string): readonly Ref[] {
+export function readsOfField(unit: FileUnit, object: ValueId, property: string): readonly Ref[] {
   return unit.facts.values.flatMap((value, id) =>
     value.kind === 'member' && value.property === property && isSameObject(unit, value.object, object) ? { unit, id } : [],
   );
 }
 
-function readsOfCollection(unit: FileUnit, collection: ValueId): readonly Ref[] {
+export function readsOfCollection(unit: FileUnit, collection: ValueId): readonly Ref[] {
   const value = unit.value(collection);
   if (value?.kind === 'member' && typeof value.property !== 'string') return readsOfCollection(unit, value.object);
   return unit.facts.values.flatMap((_, id) => (isSameObject(unit, id, collection) ? { unit, id } : []));

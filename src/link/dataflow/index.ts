@@ -8,7 +8,7 @@ export {
   returnedValues,
   type ArgumentOfCaller,
 } from './across-calls.ts';
-export { listenerParameters, spreadFrom, usesAt, type Spread, type UseBarrier } from './across-files.ts';
+export { listenerParameters, readsOfCollection, readsOfField, spreadFrom, usesAt, type Spread, type UseBarrier } from './across-files.ts';
 export { callsBehind, flowsFrom, flowsFromRef, foldOperands, sourcesOf, type BackwardQuery } from './backward.ts';
 export { madeOf } from './expression-parts.ts';
 export { flowsTo, forwardSlice, lastAliasOf } from './forward.ts';

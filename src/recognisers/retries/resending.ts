@@ -1,13 +1,16 @@
-/** Decides from the catalog's retry facts whether a library repeats a write whose attempt has timed out. */
+/** Decides whether a library, or a retry in the project's code, repeats a write whose attempt has timed out. */
 import { chainedCalls } from '../../link/ir/index.ts';
 import { hasAutomaticIdempotencyKey, type CallRef, type OperationCallee, type Program } from '../../link/values/index.ts';
-import type { Resending } from '../deadlines/index.ts';
+import type { Resending, ResendLookup } from '../deadlines/index.ts';
 import { libraryRetry } from './nested/library-layer.ts';
+import { retryAround } from './nested/retry-around.ts';
 import { configuredAttempts } from './options/attempt-limit.ts';
 import { hasOption } from './options/config.ts';
 import { optionSites, retryConfigOf } from './options/site.ts';
 
-export function resendingOf(program: Program, write: CallRef, callee: OperationCallee): Resending | undefined {
+export const resendingOf: ResendLookup = { byLibrary: resendingByLibrary, byProject: retryAround };
+
+function resendingByLibrary(program: Program, write: CallRef, callee: OperationCallee): Resending | undefined {
   const retry = chainedRetry(program, write) ?? libraryRetry(program, write, callee);
   if (retry === undefined || hasAutomaticIdempotencyKey(program, write, callee)) return undefined;
   const { config, library, configuredAt } = retry;

@@ -51,9 +51,12 @@ const CAUTIONS: Record<Precondition, { shown: string } | 'advice' | 'reworded'> 
   'catching-handler': { shown: `${APP} ${LOAD}\napp.get('/', async () => { await load(); });` },
   'heard-error': { shown: `import http from 'node:http';\n${run('http.get(url, {}, other);')}` },
   'no-exit': onLoad('await load().catch(() => process.exit(1));'),
-  'no-stored-promise': { shown: `${LOAD} ${run('const pending = load();\nkept = pending;')}` },
+  'no-kept-promise': { shown: `${LOAD} ${run('const pending = load();\nkept = pending;')}` },
   'no-skipped-cleanup': { shown: `${LOAD} ${run('await load();\nother.release();')}` },
-  'no-state-left': onLoad('kept = true;\nawait load();'),
+  'mistaken-unit': 'advice',
+  'no-retried-write': {
+    shown: `import retry from 'p-retry'; const send = () => fetch('https://depot.io/parcels', { method: 'POST' });\n${run('await retry(send);')}`,
+  },
   'no-body-fallback': { shown: run('const reply = await fetch(url);\nreturn reply.json().catch(() => ({}));') },
   'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
   'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
@@ -127,8 +130,8 @@ it.each([
   ['The fallback', true, 'const reply = await fetch(url); try { return await reply.json(); } catch { return {}; }'],
   ['The fallback', false, "const reply = await fetch(url); if (!reply.ok) other(await reply.text().catch(() => ''));"],
   ['The fallback', false, 'return (await fetch(url)).json().catch((error) => { throw error; });'],
-  ['is stored', false, 'const guard = (fn) => { return trace(async () => await fn()); }; kept = guard(() => fetch(url));'],
-  ['is stored', true, 'const get = async () => trace(() => fetch(url)); return (kept ??= get());'],
+  ['is kept', false, 'const guard = (fn) => { return trace(async () => await fn()); }; kept = guard(() => fetch(url));'],
+  ['is kept', true, 'const get = async () => trace(() => fetch(url)); return (kept ??= get());'],
 ])('gives "%s" as a reason (%s): %s', async (words, isGiven, body) => {
   const { unsafeSuggestion } = await findingIn(`import { trace } from 'some-tracer'; let kept; ${run(body)}`);
   expect(unsafeSuggestion?.reason.includes(words) ?? false).toBe(isGiven);
@@ -163,4 +166,29 @@ it('keeps findings with one fix together, although their cautions name different
   expect(stdout).toMatch(/handler\s+at\s+a\.js:2,\s+3,\s+4/);
   const review: unknown = JSON.parse((await fallacies(root, 'review', '--json')).stdout);
   expect(review).toHaveProperty('systemRisks', expect.arrayContaining([expect.objectContaining({ id: 'no-timeout', count: 3 })]));
+});
+
+it.each([
+  `import { CheckoutAPI, Client } from '@adyen/api-library'; const api = new CheckoutAPI(new Client({ apiKey: process.env.KEY }));
+  ${run('await api.PaymentsApi.payments({ amount: other.amount, reference: url });')}`,
+  `import { Client, OrdersController } from '@paypal/paypal-server-sdk'; const api = new OrdersController(new Client({ environment: 'Sandbox' }));
+  ${run('await api.captureOrder({ id: url });')}`,
+])('knows a payment behind an API object: %s', async (code) => {
+  const { tags, fix, unsafeSuggestion } = await findingIn(code);
+  expect(tags).toContain('payment');
+  expect(fix).toContain('120000');
+  expect(unsafeSuggestion).toBeUndefined();
+});
+
+it.each([
+  ['undici', "import { Agent, fetch } from 'undici';", 'fetch(url, { dispatcher: options.agent || new Agent({ connect: { cert } }) })'],
+  ['undici, as the argument', "import { fetch } from 'undici';", 'fetch(url, { dispatcher: options })'],
+  ['node-fetch', "import fetch from 'node-fetch';", 'fetch(url, { agent: options.proxy })'],
+  ['node:https', "import https from 'node:https';", "https.get(url, { agent: options.proxy }).on('error', () => {})"],
+])('never advises to pass a duration where a wrapper expects an agent: %s', async (_name, imports, request) => {
+  const findings = await findingsIn(
+    `${imports} const open = (url, options = {}) => ${request};\n${run('await open(url, {}); await open(other);')}`,
+  );
+  expect(findings).not.toEqual([]);
+  for (const { fix } of findings) expect(fix).not.toMatch(/argument of `open`/);
 });

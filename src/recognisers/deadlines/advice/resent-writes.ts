@@ -1,5 +1,6 @@
-/** Recognises a write that its own client sends again once the advised timeout ends an attempt. */
+/** Recognises a write that its client or the project's own retry sends again once the advised timeout ends an attempt. */
 import type { Advice, DeadlineFacts, RetryFacts } from '../../../catalog/schema.ts';
+import type { Location } from '../../../link/program-facts.ts';
 import { lastSegment, libraryCalleeOf, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
 import { operationsByCallers } from '../../../models/summaries/index.ts';
 import { hazardOfCall, type Hazard } from '../model/hazard.ts';
@@ -15,7 +16,11 @@ export interface Resending {
 }
 
 /** Passed in, because retries are recognised on top of deadlines. */
-export type ResendLookup = (program: Program, write: CallRef, callee: OperationCallee) => Resending | undefined;
+export interface ResendLookup {
+  readonly byLibrary: (program: Program, write: CallRef, callee: OperationCallee) => Resending | undefined;
+  /** The place of a retry in the project's code that repeats the write after an error. */
+  readonly byProject: (program: Program, write: CallRef, callee: OperationCallee) => Location | undefined;
+}
 
 /** `ref` is a request or a client's construction. `calls` are `ref` and the requests on that client. */
 export function resentWriteAt(
@@ -23,25 +28,27 @@ export function resentWriteAt(
   facts: DeadlineFacts,
   ref: CallRef,
   calls: readonly CallRef[],
-  resendingOf: ResendLookup,
+  { byLibrary, byProject }: ResendLookup,
 ): Hazard | undefined {
   const advice = adviceAt(program, facts, ref);
   const retries = Object.values(libraryCalleeOf(program, ref)?.library.retries ?? {});
-  if (!limitsEachAttempt(facts, advice) || retries.some((retry) => turnsOff(advice, retry))) return undefined;
+  const keepsLibraryRetries = limitsEachAttempt(facts, advice) && !retries.some((retry) => turnsOff(advice, retry));
   for (const call of calls) {
     const callee = libraryCalleeOf(program, call) ?? operationsByCallers(program, call)[0];
-    const resending = callee?.operation.is === 'remote-call' ? resendingOf(program, call, callee) : undefined;
-    if (callee === undefined || resending === undefined) continue;
-    const isSafe = (write: CallRef): boolean =>
-      isIdempotent(program, write, callee) || hasStableKey(program, write, callee, call.call.span) || sendsSqlRead(program, write);
-    if (possibleWrites(program, call, callee).every(isSafe)) continue;
-    const { library, attempts, canTurnOff } = resending;
-    return hazardOfCall(
-      canTurnOff ? 'no-resent-write' : 'no-forced-resend',
-      call,
-      ref,
-      `${library}${attempts === undefined ? '' : ` (${attempts} attempts in all)`}`,
-    );
+    if (callee?.operation.is !== 'remote-call') continue;
+    const isUnsafe = (write: CallRef): boolean =>
+      !isIdempotent(program, write, callee) && !hasStableKey(program, write, callee, call.call.span) && !sendsSqlRead(program, write);
+    const writes = possibleWrites(program, call, callee);
+    const resending = keepsLibraryRetries && writes.length > 0 ? byLibrary(program, call, callee) : undefined;
+    if (resending !== undefined && writes.some(isUnsafe)) {
+      const { library, attempts, canTurnOff } = resending;
+      const name = `${library}${attempts === undefined ? '' : ` (${attempts} attempts in all)`}`;
+      return hazardOfCall(canTurnOff ? 'no-resent-write' : 'no-forced-resend', call, ref, name);
+    }
+    for (const write of writes) {
+      const retry = byProject(program, write, callee);
+      if (retry !== undefined && isUnsafe(write)) return hazardOfCall('no-retried-write', call, ref, `${retry.path}:${retry.start.line}`);
+    }
   }
   return undefined;
 }

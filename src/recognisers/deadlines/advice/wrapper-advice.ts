@@ -55,10 +55,12 @@ export function retriesRequest(program: Program, wrapped: readonly WrappedCall[]
 /** Such as "pass a duration as `timeout`, the sixth argument of `getJson`". Undefined if no argument can carry a timeout. */
 function wordingForCaller(
   { name: wrapper, passesSignal }: WrapperCall,
-  { facts, parameter }: WrappedCall,
+  { facts, parameter, forwarded }: WrappedCall,
   { fix }: Advice,
 ): string | undefined {
   if (parameter === undefined) return `${fix}, passed through \`${wrapper}\``;
+  // Anything that is passed there would displace the wrapper's own agent, and its client certificate.
+  if (forwarded.isOfAgent === true) return undefined;
   const position = `the ${ORDINALS[parameter.index] ?? 'last'} argument of \`${wrapper}\``;
   const valueFor = (name = '', type = ''): string =>
     passesSignal || SIGNAL_WORD.test(name) || type.startsWith('AbortSignal') ? '`AbortSignal.timeout(5000)`' : 'a duration of 5000 ms';

@@ -1,4 +1,4 @@
-/** Whether an error skips a release, or leaves an outer variable in the state that it has while the call runs. */
+/** Whether an error skips a release, or the reset of an outer variable. A write that records progress must be skipped, and is none. */
 import { isReleaseName } from '../../../link/heuristics/index.ts';
 import {
   argumentId,
@@ -36,18 +36,15 @@ export function skippedCleanupAt(program: Program, unit: FileUnit, fn: FunctionF
     enclosuresOf(body, node).some(
       (around) => tries.some((region) => region === around.region) && (isFinallyBlock(around) || isCatchClause(around)),
     );
-  const isBefore = (node: Node | undefined): boolean => node !== undefined && node.span[1] <= failing.span[0];
-  const isLater = (node: Node | undefined): boolean => node !== undefined && endsAfter(node, failing);
-  const pending = targets.find(({ nodes, firstSet, lastReset }) => {
+  const skipped = targets.values().map(({ nodes, lastReset, lastUndo }) => {
     program.effort.step();
-    const isPending = isBefore(firstSet) || isLater(lastReset) || (isBefore(nodes[0]) && isLater(nodes.at(-1)));
-    return isPending && (tries.length === 0 || nodes.findLast((node) => isLater(node) && runsOnError(node)) === undefined);
+    const isChangedBefore = nodes.some(({ span }) => span[1] <= failing.span[0]);
+    const cleanup = [lastReset, isChangedBefore ? lastUndo : undefined].find((node) => node && endsAfter(node, failing));
+    const runsAnyway = (): boolean => tries.length > 0 && nodes.some((node) => endsAfter(node, failing) && runsOnError(node));
+    return cleanup && !runsAnyway() ? cleanup : undefined;
   });
-  if (pending === undefined) return undefined;
-  const { nodes, firstSet, lastReset } = pending;
-  const skipped = [lastReset, nodes.at(-1)].find(isLater);
-  if (skipped !== undefined) return skipOf(unit, fn, skipped);
-  return firstSet && hazardAt('no-state-left', unit, firstSet.span, `\`${changeAt(unit, fn, firstSet)?.target ?? ''}\``);
+  const first = skipped.find((node) => node !== undefined);
+  return first && skipOf(unit, fn, first);
 }
 
 /** `load().then(() => { running = false; })`: the first reset in the skipped callback that no later callback of the chain makes too. */
@@ -61,25 +58,22 @@ export function skippedCleanupInThen(unit: FileUnit, call: CallEvent): readonly 
     const change = changeAt(unit, fn, node);
     return change?.does === 'reset' && !undone.has(change.target);
   });
-  const skipped = reset && skipOf(unit, fn, reset);
-  return skipped === undefined ? [] : [skipped];
+  return reset === undefined ? [] : [skipOf(unit, fn, reset)];
 }
 
-function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard | undefined {
+function skipOf(unit: FileUnit, fn: FunctionFacts, node: Node): Hazard {
   const name = node.kind === 'call' ? `\`${calleeText(unit, node)}\`` : `the update of \`${changeAt(unit, fn, node)?.target ?? ''}\``;
-  // A later `cache.set(…)` may record the success, and then must not run on failure.
-  const mayRecordSuccess = node.kind === 'call' && ['add', 'set'].includes(unit.methodName(node));
-  return mayRecordSuccess ? undefined : hazardAt('no-skipped-cleanup', unit, node.span, name);
+  return hazardAt('no-skipped-cleanup', unit, node.span, name);
 }
 
 /** The nodes that change one target, in the order in which they end. */
 interface TargetChanges {
   readonly nodes: Node[];
-  firstSet?: Node;
   lastReset?: Node;
+  lastUndo?: Node;
 }
 
-/** A target with one plain write needs no cleanup, and is left out. */
+/** A target that is never reset needs no cleanup, and is left out. */
 const changesByTarget = defineQuery((program: Program, fn: FunctionFacts, unit: FileUnit): readonly TargetChanges[] => {
   const byTarget = new Map<string, TargetChanges>();
   for (const node of nodesIn(fn.body).toSorted((a, b) => a.span[1] - b.span[1])) {
@@ -88,24 +82,26 @@ const changesByTarget = defineQuery((program: Program, fn: FunctionFacts, unit: 
     if (change === undefined) continue;
     const changes = byTarget.getOrInsertComputed(change.target, (): TargetChanges => ({ nodes: [] }));
     changes.nodes.push(node);
-    if (change.does === 'set') changes.firstSet ??= node;
+    if (change.does === 'undo') changes.lastUndo = node;
     if (change.does === 'reset') changes.lastReset = node;
   }
-  return [...byTarget.values()].filter(({ nodes, firstSet, lastReset }) => nodes.length > 1 || (firstSet ?? lastReset) !== undefined);
+  return [...byTarget.values()].filter(({ lastReset, lastUndo }) => (lastReset ?? lastUndo) !== undefined);
 });
 
 interface Change {
   readonly target: string;
-  readonly does: 'set' | 'reset' | 'write';
+  /** An `undo`, such as `active--` or `state = 'idle'`, is a cleanup only if the function has changed that target before. */
+  readonly does: 'reset' | 'undo' | 'write';
 }
 
 function changeAt(unit: FileUnit, fn: FunctionFacts, node: Node): Change | undefined {
   if (node.kind === 'write') {
     const target = outerTarget(unit, fn, node);
     const value = literalAt(unit, node.value);
-    const resets = ['delete', '--', '-='].includes(node.operator) || unit.value(node.value)?.kind === 'undefined';
     if (target === undefined) return undefined;
-    return { target, does: resets || value === false || value === null ? 'reset' : value === true ? 'set' : 'write' };
+    if (value === false || value === null || unit.value(node.value)?.kind === 'undefined') return { target, does: 'reset' };
+    const isUndo = ['delete', '--', '-='].includes(node.operator) || (node.operator === '=' && value !== undefined && value !== true);
+    return { target, does: isUndo ? 'undo' : 'write' };
   }
   if (node.kind !== 'call') return undefined;
   const callee = calleeText(unit, node);
@@ -114,7 +110,7 @@ function changeAt(unit: FileUnit, fn: FunctionFacts, node: Node): Change | undef
   if (isReleaseName(name)) return { target: `${callee}()`, does: 'reset' };
   // `active.add(id)` and `active.delete(id)` set and reset an entry.
   if (receiver === undefined || !['add', 'set', 'delete', 'del'].includes(name) || !isOuter(unit, fn, receiver)) return undefined;
-  return { target: `${valueName(unit, receiver)}[]`, does: 'write' };
+  return { target: `${valueName(unit, receiver)}[]`, does: name.startsWith('del') ? 'undo' : 'write' };
 }
 
 function outerTarget(unit: FileUnit, fn: FunctionFacts, { target }: WriteEvent): string | undefined {

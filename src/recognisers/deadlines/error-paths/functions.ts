@@ -51,9 +51,11 @@ function registers({ call }: Host, registrations: readonly Registration[]): bool
 }
 
 function stepsOfHost(program: Program, carrier: ErrorCarrier, host: Host): readonly Step[] {
-  if (memoises(host)) return [hazardAt('no-stored-promise', host.unit, host.call.span)];
+  const { unit, call } = host;
+  // `memoize(load)` rejects as `load` does, and may keep that promise.
+  if (memoises(host)) return [{ ...carrier, unit, id: call.result }, hazardAt('no-kept-promise', unit, call.span)];
   const timing = timingAt(program, host);
-  if (timing === 'later' || timing === 'ignored') return [hazardAt('handled-error', host.unit, host.call.span)];
+  if (timing === 'later' || timing === 'ignored') return [hazardAt('handled-error', unit, call.span)];
   return stepsOfArgument(program, carrier, host, timing === 'waited');
 }
 

@@ -9,8 +9,6 @@ export interface HelperEntry extends CallRef {
 
 export interface Scope {
   readonly unit: FileUnit;
-  /** A handler has replaced the error with a fallback value. The only remaining hazard is that the promise of that value is stored. */
-  readonly isRecovered?: boolean;
   /** The path entered a helper from one call, so it does not return to the helper's other callers. */
   readonly isInHelper?: boolean;
   /** The calls that handed the function to a helper, innermost first. The path leaves each helper only towards that call. */
@@ -32,7 +30,7 @@ export interface ErrorCarrier extends Scope {
  * A value that carries the error further, or a hazard. A bare precondition is violated at the value that the step comes from.
  * An empty list of steps means that the error is handled, or cannot be followed.
  */
-export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error';
+export type Step = ErrorCarrier | Hazard | 'handled-error' | 'heard-error' | 'no-kept-promise';
 
 /** The step for a function whose promise rejects. At the top level, that ends the process. */
 export function rejectionOf(scope: Scope, id: FunctionId): readonly Step[] {

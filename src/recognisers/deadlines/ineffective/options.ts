@@ -31,9 +31,13 @@ interface Mistake extends Pick<IneffectiveOption, 'option' | 'why' | 'does'> {
   /** The object that contains the option. */
   readonly object: Abstract;
   readonly written: WrittenDuration | undefined;
+  /** The value in the library's unit, if it seems to be written in another. */
+  readonly converted?: number | undefined;
   /** Plans the fix, given the span of the property that sets the option. */
   readonly plan?: (span: Span) => Plan;
 }
+
+const WRONG_UNIT = { unmet: 'mistaken-unit' } as const;
 
 /** The ineffective options of a request or a client construction. */
 export function ineffectiveOptionsAt(
@@ -117,11 +121,9 @@ function toIneffectiveOption(
   resendingOf: ResendLookup,
 ): IneffectiveOption {
   const span = optionSpan(program, ref, mistake);
-  // A timeout that already fails every call has no healthy traffic to protect.
-  const isBroken = mistake.does === 'fails-at-once';
-  const hazards = isBroken ? hazardsOfAdvice(program, facts, ref) : hazardsAt(program, facts, ref, resendingOf);
-  const plan = span && mistake.plan?.(span);
-  const changes = isBroken ? plan : markUnsafe(plan, hazards);
+  const hazards =
+    mistake.converted === undefined ? hazardsAt(program, facts, ref, resendingOf) : [WRONG_UNIT, ...hazardsOfAdvice(program, facts, ref)];
+  const changes = markUnsafe(span && mistake.plan?.(span), hazards);
   const { fix, notes = [] } = adviceAt(program, facts, ref);
   return {
     location: locate(ref.unit, span ?? ref.call.span),

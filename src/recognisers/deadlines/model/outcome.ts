@@ -37,6 +37,8 @@ export interface ParameterOutcome {
   readonly value: ParameterValue;
   /** The value has a fallback that sets no timeout: `options ?? {}`. */
   readonly otherwise?: 'absent';
+  /** The value is an agent or an option of one, so a caller cannot pass a duration there. */
+  readonly isOfAgent?: boolean;
   /** There is always a timeout, and callers only choose its length: `AbortSignal.timeout(ms)`. */
   readonly guaranteed?: { readonly coverage: Coverage; readonly how: string } | undefined;
 }

@@ -46,7 +46,8 @@ export function optionsOutcome(program: Program, facts: DeadlineFacts, passed: P
   const rows = applicableRows(program, facts, passed);
   if (needsCodeInSettings(program, rows, passed)) return absentOutcome;
   const results = rows.map((row) => {
-    const outcome = rowOutcome(program, row, passed);
+    const given = rowOutcome(program, row, passed);
+    const outcome = given.kind === 'parameter' && isOfAgent(row, rows) ? { ...given, isOfAgent: true } : given;
     const isUnresolved =
       facts.byDefault.kind === 'none' && (outcome.kind === 'unknown' || (outcome.kind === 'parameter' && passed.ignoresCallers === true));
     return {
@@ -64,6 +65,12 @@ export function optionsOutcome(program: Program, facts: DeadlineFacts, passed: P
   return strongest(
     deciding.map(({ row, outcome }) => (dependsOnVersion(program, row, passed, results, outcome) ? unknownVersionOutcome(row) : outcome)),
   );
+}
+
+/** `agent`, `agent.timeout` or `dispatcher.headersTimeout`. */
+function isOfAgent({ path }: DeadlineOption, rows: readonly DeadlineOption[]): boolean {
+  const agents = rows.filter(({ form }) => form === 'agent' || form === 'socket-agent').map((row) => row.path);
+  return [fetchDispatcher.option, ...agents].some((agent) => path === agent || path.startsWith(`${agent}.`));
 }
 
 /** `new Octokit({ ...auth })`, with `auth` from outside the repository: only a signal or a `fetch` limits it, and settings hold neither. */

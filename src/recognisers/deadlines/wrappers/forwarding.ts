@@ -24,6 +24,8 @@ export interface Forwarded {
   readonly inner?: Forwarded;
   /** The parameter that decides the timeout. Absent if the callee is the parameter: `(fetch) => fetch(url)`. */
   readonly parameter?: ParameterValue;
+  /** That parameter holds an agent. */
+  readonly isOfAgent?: boolean | undefined;
 }
 
 /** The forwarded calls of a function. Empty unless it is a wrapper. */
@@ -44,14 +46,14 @@ function forwardedAt(program: Program, ref: CallRef, id: FunctionId): readonly F
   const [callee] = preferredCallees(callees(program, ref));
   if (callee?.is === 'parameter') return isParameterOf(callee.value, unit, id) ? [{ call, unit }] : [];
   if (callee?.is === 'operation') {
-    const parameter = parameterInOutcome(directOutcome(program, ref, callee), unit, id);
-    return parameter === undefined ? [] : [{ call, unit, parameter }];
+    const deciding = parameterInOutcome(directOutcome(program, ref, callee), unit, id);
+    return deciding === undefined ? [] : [{ call, unit, ...deciding }];
   }
   if (callee?.is !== 'function') return [];
   const nested = forwardedCalls(program, callee.fn.unit, callee.fn.function).flatMap((inner) => {
     const resolved = resolveForCaller(program, ref, callee.fn, inner);
-    const parameter = resolved && parameterInOutcome(resolved.outcome, unit, id);
-    return parameter === undefined ? [] : [{ call, unit, inner, parameter }];
+    const deciding = resolved && parameterInOutcome(resolved.outcome, unit, id);
+    return deciding === undefined ? [] : [{ call, unit, inner, ...deciding }];
   });
   return upToLimit(nested, 'deadlines.forwardedCalls');
 }
@@ -99,8 +101,9 @@ function adoptedOutcome(program: Program, ref: CallRef, { adopts, blocking }: Cl
 }
 
 /** The parameter of function `id` that decides the outcome, if any. */
-function parameterInOutcome(outcome: Outcome, unit: FileUnit, id: FunctionId): ParameterValue | undefined {
-  return outcome.kind === 'parameter' && isParameterOf(outcome.value, unit, id) ? outcome.value : undefined;
+function parameterInOutcome(outcome: Outcome, unit: FileUnit, id: FunctionId): Pick<Forwarded, 'parameter' | 'isOfAgent'> | undefined {
+  if (outcome.kind !== 'parameter' || !isParameterOf(outcome.value, unit, id)) return undefined;
+  return { parameter: outcome.value, isOfAgent: outcome.isOfAgent };
 }
 
 /** The innermost call of a wrapper, evaluated with one caller's arguments. */

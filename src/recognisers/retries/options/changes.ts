@@ -23,7 +23,7 @@ export function retryChanges(retry: FoundRetry, schedule: RetrySchedule): Pick<R
   const jitter = schedule.jitter.kind === 'no' && canAddJitter ? jitterOptions(retry) : [];
   const backoff = backoffOptions(retry, schedule);
   const jitterChanges = jitter.length === 0 ? undefined : planEdit(retry, jitter);
-  const backoffChanges = backoff.length === 0 ? undefined : planEdit(retry, [...backoff, ...jitter]);
+  const backoffChanges = backoff && planEdit(retry, [...backoff.options, ...jitter])?.map((one) => ({ ...one, warning: backoff.caution }));
   return { ...(jitterChanges && { jitterChanges }), ...(backoffChanges && { backoffChanges }) };
 }
 
@@ -37,34 +37,46 @@ function jitterOptions({ unit, library, config: { program, facts } }: FoundRetry
   return isWritableAsLiteral(library, value) ? [literalOption(path, value)] : [];
 }
 
-/** The options that make a missing or constant delay double on each attempt. Empty if that edit is not known to be safe. */
-function backoffOptions(retry: FoundRetry, { attempts, delay }: RetrySchedule): readonly WantedOption[] {
+interface Backoff {
+  readonly options: readonly WantedOption[];
+  /** How much longer the retry then waits. No caller is known to have that time, so the edit needs `--unsafe`. */
+  readonly caution: string;
+}
+
+/** The options that make a missing or constant delay double on each attempt. Undefined if there is no such edit. */
+function backoffOptions(retry: FoundRetry, { attempts, delay }: RetrySchedule): Backoff | undefined {
   const { config } = retry;
   const { base, cap } = config.facts.delay;
-  if (delay.kind !== 'none' && delay.kind !== 'constant') return [];
+  if (delay.kind !== 'none' && delay.kind !== 'constant') return undefined;
   const firstMs = delay.kind === 'none' ? FIRST_DELAY_MS : delay.ms;
-  if (firstMs === undefined || firstMs === 0 || attempts.kind !== 'finite' || attempts.count === undefined) return [];
+  if (firstMs === undefined || firstMs === 0 || attempts.kind !== 'finite' || attempts.count === undefined) return undefined;
   const growth = growthOption(retry);
-  if (growth === undefined) return [];
+  if (growth === undefined) return undefined;
   const wouldLoseInheritedDelay = delay.kind === 'constant' && lacksBaseDelay(config) && !shorthandOf(retry);
   const growsFromZero = delay.kind === 'none' && hasOption(config, base);
-  if (wouldLoseInheritedDelay || growsFromZero) return [];
+  if (wouldLoseInheritedDelay || growsFromZero) return undefined;
 
   const scale = msPerUnit(config);
   const caps = numbersAt(retry, cap).map((value) => value * scale);
   // An existing cap must leave the delay room to grow.
-  if (!caps.every((ms) => ms > firstMs)) return [];
+  if (!caps.every((ms) => ms > firstMs)) return undefined;
   const waits = attempts.count - 1;
-  const lastMs = firstMs * 2 ** (waits - 1);
-  const addsCap = cap !== undefined && caps.length === 0 && firstMs < CAP_MS && lastMs > CAP_MS;
+  const addsCap = cap !== undefined && caps.length === 0 && firstMs < CAP_MS && firstMs * 2 ** (waits - 1) > CAP_MS;
   const capMs = addsCap ? CAP_MS : (caps[0] ?? Infinity);
-  const totalMs = Math.min(firstMs * (2 ** waits - 1), capMs * waits);
-  if (totalMs > LONGEST_TOTAL_MS) return [];
-  return [
-    growth,
-    ...(delay.kind === 'none' && base !== undefined ? [literalOption(base, firstMs / scale)] : []),
-    ...(addsCap ? [literalOption(cap, CAP_MS / scale)] : []),
-  ];
+  // The delays of the first few waits double, and the others are at the cap.
+  const growing = Math.min(waits, Math.ceil(Math.log2(capMs / firstMs)));
+  const totalMs = firstMs * (2 ** growing - 1) + (growing < waits ? capMs * (waits - growing) : 0);
+  if (totalMs > LONGEST_TOTAL_MS) return undefined;
+  const seconds = (ms: number): string => `${Number((ms / 1000).toPrecision(3))} s`;
+  const before = delay.kind === 'none' ? '' : `, in place of ${seconds(firstMs * waits)}`;
+  return {
+    options: [
+      growth,
+      ...(delay.kind === 'none' && base !== undefined ? [literalOption(base, firstMs / scale)] : []),
+      ...(addsCap ? [literalOption(cap, CAP_MS / scale)] : []),
+    ],
+    caution: `The waits would add up to about ${seconds(totalMs)} before jitter${before}, so check that every caller can wait that long.`,
+  };
 }
 
 /** The option that turns on growth: `factor: 2`, `retryDelay: axiosRetry.exponentialDelay` or `type: 'exponential'`. */
