@@ -108,6 +108,7 @@ describe('jitter for a hand-written delay', () => {
   });
 
   it.each([
+    'const wait = 100 * 2 ** attempt; if (wait > 900) throw error; await sleep(wait);',
     'const wait = 100 * 2 ** attempt; console.warn(attempt); await sleep(wait);',
     'const wait = attempt * 1000; console.warn(`attempt ${attempt} of ${options.max}`); await sleep(wait);',
   ])('leaves the constant alone in %s', async (wait) => {

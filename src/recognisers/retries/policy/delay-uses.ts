@@ -35,8 +35,9 @@ export function placeForJitter(program: Program, delay: Delay): Span | 'at-wait'
   const isLoggedHere = (use: Use): boolean => use.as === 'argument' && contains(retry, use.call.span) && isLog(use);
   if (isReliedOn || respelt.ends.some(isLoggedHere)) return undefined;
   if (!own.ends.some(isLoggedHere)) return 'at-wait';
-  // Jitter in the constant would reach the next delay too.
-  return others.length > 0 || writes.length > 0 ? undefined : initialiserOf(unit, id, retry);
+  // Jitter in the constant would also reach the next delay, and any test of it.
+  const isTested = usesOfValue(unit, id).some((use) => onlyTests(unit, use));
+  return others.length > 0 || writes.length > 0 || isTested ? undefined : initialiserOf(unit, id, retry);
 }
 
 /** A wait of this retry, or one that only shares its constant. */
@@ -56,8 +57,16 @@ function parameterAt(program: Program, unit: FileUnit, use: Use): ValueId | unde
 
 /** All that is computed from these values, and the uses in which that ends. */
 function followed(unit: FileUnit, ids: readonly ValueId[]): { readonly derived: readonly ValueId[]; readonly ends: readonly Use[] } {
-  const derived = search(ids, { next: (one) => usesOfValue(unit, one).flatMap((use) => resultOf(unit, use) ?? []) }).visited;
-  return { derived, ends: derived.flatMap((one) => usesOfValue(unit, one)).filter((use) => resultOf(unit, use) === undefined) };
+  const usesOf = (one: ValueId): readonly Use[] => usesOfValue(unit, one).filter((use) => !ids.includes(one) || !onlyTests(unit, use));
+  const derived = search(ids, { next: (one) => usesOf(one).flatMap((use) => resultOf(unit, use) ?? []) }).visited;
+  return { derived, ends: derived.flatMap(usesOf).filter((use) => resultOf(unit, use) === undefined) };
+}
+
+/** `if (wait)` and `wait > 30_000` do not rely on how long the pause takes, unlike `wait > timeLeft`. */
+function onlyTests(unit: FileUnit, use: Use): boolean {
+  const by = use.as === 'operand' ? unit.value(use.by) : undefined;
+  const isComparison = by?.kind === 'binary' && /^[<>=!]=*$/.test(by.operator);
+  return use.as === 'test' || (isComparison && [by.left, by.right].some((side) => unit.value(side)?.kind === 'constant'));
 }
 
 /** What states the delay but would get no jitter: another read of `this.delay`, or the constant of `sleep(seconds * 1000)`. */
