@@ -81,3 +81,16 @@ it.each(['rules', 'repositories'])(
   },
   600_000,
 );
+
+it('does not link the text of the last keystroke again when it is saved', () => {
+  const root = scratch({ 'a.ts': caller(0), 'options.ts': 'export const timeout = 900;' });
+  const workspace = new Workspace({ root, contexts: ['server'] });
+  const worldWith = (limit: number): World => workspace.local.worldWith('a.ts', { text: caller(limit) });
+  const typed = worldWith(1).sources.file('a.ts');
+  worldWith(0).sites('a.ts');
+  write(root, 'a.ts', caller(1));
+  workspace.refresh();
+  const next = worldWith(2);
+  expect(worldWith(1)).not.toBe(next);
+  expect(worldWith(1).sources.file('a.ts')).toBe(typed);
+});
