@@ -34,11 +34,12 @@ import type { Primitive } from './model/acquisition.ts';
 import { isLockKey, isMarkerKey, isUnconditionalRelease } from './model/keys.ts';
 import { awaitingFunction } from './model/position.ts';
 import { resultValues } from './model/results.ts';
-import { describeCall, UNRESOLVED_TTL, type Ttl } from './model/site-fields.ts';
+import { describeCall, UNRESOLVED_TTL, type Lease, type Ttl } from './model/site-fields.ts';
 import { hasSameReceiver } from './model/syntax.ts';
 import { setsWithoutExpiry, writeAsPrimitive } from './primitives/named-writes.ts';
 import { durationUntil } from './section/duration.ts';
-import { newVisit } from './section/visit-state.ts';
+import { visitOperation } from './section/operations.ts';
+import { newVisit, type Visit } from './section/visit-state.ts';
 import { visitCalls } from './section/visit.ts';
 import { storeAccessOf } from './stores/store-calls.ts';
 import { namesSweeper, sendsExpiry, ttlSentBy } from './stores/stored-expiry.ts';
@@ -51,9 +52,35 @@ interface Steps {
   readonly clear: CallEvent;
 }
 
-/** Starts at each call that clears a key, and searches backwards for the other two steps. */
+/** Steps that are meant as a lock. */
+interface Found extends Steps {
+  readonly primitive: Primitive;
+  readonly ttl: Ttl | undefined;
+  /** The calls between `set` and `clear`. */
+  readonly section: readonly CallEvent[];
+}
+
 export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStepLock[] {
-  const locks = new Map<CallEvent, TwoStepLock>();
+  return twoStepsIn(program, unit).map((found) => twoStepSite(program, found));
+}
+
+/** Those whose key expires and is not renewed. */
+export function twoStepLeases(program: Program, unit: FileUnit): readonly Lease[] {
+  return twoStepsIn(program, unit).flatMap((found) => {
+    const lease = found.ttl && leaseOf(program, found, visitSection(program, found));
+    return lease ? { location: describeCall({ unit, call: found.set }).location, ...lease } : [];
+  });
+}
+
+function leaseOf(program: Program, { unit, set, clear, primitive, ttl, section }: Found, { renews }: Visit): TwoStepLock['lease'] {
+  return ttl === undefined || renews
+    ? undefined
+    : { ttl, lasts: durationUntil(program, { unit, call: set }, clear.span[0], section, primitive) };
+}
+
+/** Starts at each call that clears a key, and searches backwards for the other two steps. */
+function twoStepsIn(program: Program, unit: FileUnit): readonly Found[] {
+  const locks = new Map<CallEvent, Found>();
   for (const clear of unit.facts.calls.filter((call) => isStep(unit, call, CLEAR_STEP))) {
     const calls = unit.callsIn(holderOfClear(unit, clear));
     program.effort.step(calls.length);
@@ -61,7 +88,7 @@ export function twoStepLocks(program: Program, unit: FileUnit): readonly TwoStep
     const set = onKey.findLast((call) => isStep(unit, call, SET_STEP));
     if (set === undefined || locks.has(set)) continue;
     const check = onKey.find((call) => isBefore(call, set) && isStep(unit, call, CHECK_STEP) && guardsSet(program, unit, call, set));
-    const lock = check && twoStepSite(program, { unit, check, set, clear });
+    const lock = check && asLock(program, { unit, check, set, clear });
     if (lock !== undefined) locks.set(set, lock);
   }
   return [...locks.values()];
@@ -103,8 +130,8 @@ function storesFlag(program: Program, unit: FileUnit, set: CallEvent): boolean {
   return id !== undefined && (program.evaluate({ unit, id }).is === 'constant' || originOf(program, unit, id)?.is === 'clock');
 }
 
-function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
-  const { unit, check, set, clear } = steps;
+function asLock(program: Program, steps: Steps): Found | undefined {
+  const { unit, set, clear } = steps;
   const ref = { unit, call: set };
   const primitive = primitiveOfSteps(program, steps);
   if (primitive === undefined || acquisitionAt(program, ref) !== undefined || !isMeantAsLock(steps)) return undefined;
@@ -112,8 +139,20 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
   if (clear.function === set.function && cannotFollow(unit, set, clear)) return undefined;
   const ttl = sendsExpiry(program, ref) ? ttlSentBy(program, ref) : undefined;
   const section = callsIncludingCallbacks(unit, set.function).filter((call) => isBefore(set, call) && startsAfter(clear, call));
-  const visit = newVisit(program, { primitive });
+  return { ...steps, primitive, ttl, section };
+}
+
+function visitSection(program: Program, { unit, set, primitive, section }: Found, onOperation?: Visit['onOperation']): Visit {
+  const visit = newVisit(program, { primitive }, onOperation);
   visitCalls(visit, { unit, root: set.function, from: set.span[1], frame: undefined }, section);
+  return visit;
+}
+
+function twoStepSite(program: Program, steps: Found): TwoStepLock {
+  const { unit, check, set, clear, primitive, ttl } = steps;
+  const ref = { unit, call: set };
+  const visit = visitSection(program, steps, visitOperation);
+  const lease = leaseOf(program, steps, visit);
   const mayClearNextHolder =
     ttl !== undefined &&
     storesFlag(program, unit, set) &&
@@ -131,7 +170,7 @@ function twoStepSite(program: Program, steps: Steps): TwoStepLock | undefined {
     effects: [...visit.effects.values()],
     complete: visit.complete,
     unresolved: visit.unresolved ?? visit.unresolvedLocal,
-    ...(ttl !== undefined && !visit.renews && { lease: { ttl, lasts: durationUntil(program, ref, clear.span[0], section, primitive) } }),
+    ...(lease && { lease }),
   };
 }
 

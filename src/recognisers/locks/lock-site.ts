@@ -32,15 +32,34 @@ export interface LockCandidate {
 
 const TTL_UP_TO_CALLERS: Ttl = { kind: 'unknown', reason: 'no caller was found that uses it as a lock' };
 
-export function lockSite(program: Program, candidate: LockCandidate): LockAcquisition {
-  const { ref, acquisition, wrapper, reportedAt } = candidate;
+/** What a lock is for, and how it ends. */
+interface Terms extends Pick<LockAcquisition, 'ttl' | 'release'> {
+  readonly purpose: LockAcquisition['purpose'] | undefined;
+  readonly renews: boolean;
+  readonly mayRenew: boolean;
+  readonly renewalFault: LockAcquisition['ineffectiveRenewal'];
+}
+
+export function termsOf(program: Program, { ref, acquisition, wrapper }: LockCandidate): Terms {
   const { primitive } = acquisition;
-  const { facts } = primitive;
   const ttl = wrapper?.kind === 'acquires' && hasOptionalNx(program, ref, primitive) ? TTL_UP_TO_CALLERS : ttlOf(program, acquisition);
   const release = releasePathsOf(program, ref, acquisition, ttl, wrapper);
-  const purpose = lockPurposeOf(program, ref, acquisition, { release, ttl });
   const timerRenewal = renewalByTimer(primitive);
-  const renewalFault = timerRenewal === 'yes' ? undefined : ineffectiveRenewal(program, ref, acquisition, ttl);
+  return {
+    ttl,
+    release,
+    purpose: lockPurposeOf(program, ref, acquisition, { release, ttl }),
+    renews: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',
+    mayRenew: timerRenewal === 'maybe',
+    renewalFault: timerRenewal === 'yes' ? undefined : ineffectiveRenewal(program, ref, acquisition, ttl),
+  };
+}
+
+export function lockSite(program: Program, candidate: LockCandidate): LockAcquisition {
+  const { ref, acquisition, reportedAt } = candidate;
+  const { primitive } = acquisition;
+  const { facts } = primitive;
+  const { ttl, release, purpose, renews, mayRenew, renewalFault } = termsOf(program, candidate);
   const isOnCoordinationService = primitive.library.category === 'coordination';
   const ignoredFlags = ignoredFlagsOf(program, primitive);
   const lock: LockAcquisition = {
@@ -57,11 +76,11 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...(isNonAtomic(program, primitive) && { nonAtomic: true }),
     ...(primitive.row?.holders !== undefined && { holders: primitive.row.holders }),
     ...(primitive.row?.column !== undefined && primitive.row.statement.lockTable === undefined && { isWorkRow: true }),
-    extends: renewsItself(program, primitive) || isRenewedByWrapper(acquisition) || timerRenewal === 'yes',
+    extends: renews,
     ...(renewalFault !== undefined && { ineffectiveRenewal: renewalFault }),
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),
     ...(endsWithStatement(program, primitive) && { outsideTransaction: true }),
-    ...(timerRenewal === 'maybe' && { mayExtend: true }),
+    ...(mayRenew && { mayExtend: true }),
     ...(primitive.unresolvedHelper?.mayRenew === true && { unseen: true }),
     ...platformLimitOf(program, ref, ttl),
     section: describeSection(program, candidate),

@@ -20,7 +20,9 @@ export function platformLimitOf(program: Program, acquire: CallRef, ttl: Ttl): P
     return {};
   const callers = (fn: FunctionRef): readonly CallRef[] => [...callersOf(program, fn), ...callersByName(program, fn.unit, fn.function)];
   const { visited } = search([holder], { key: (fn) => factsOf(fn) ?? fn.unit, next: (fn) => callers(fn).map(outermostFunction) });
-  if (!visited.every((fn) => isLimited(fn) || (callers(fn).length > 0 && !mayBeStartedElsewhere(program, fn)))) return {};
+  const unlimited = visited.filter((fn) => !isLimited(fn));
+  // The second test evaluates every argument in each file that names the function, so it comes last.
+  if (unlimited.some((fn) => callers(fn).length === 0) || unlimited.some((fn) => mayBeStartedElsewhere(program, fn))) return {};
   return {
     endedInTime: true,
     ...(visited.some(({ unit }) => platformTimeLimitMs(program, unit) === leaseMs) && { limitEqualsLease: true }),

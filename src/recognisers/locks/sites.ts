@@ -29,14 +29,8 @@ export const locksOf = defineQuery(findLocks);
 function findLocks(program: Program, unit: FileUnit): Locks {
   const locks = new Map<CallEvent, LockAcquisition>();
   const releases = new Map<CallEvent, LockRelease>();
-  for (const call of unit.facts.calls) {
-    const ref: CallRef = { unit, call };
-    const acquisition = acquisitionAt(program, ref);
-    if (acquisition === undefined || !isUsedAsLock(program, ref, acquisition)) continue;
-    const classWrapper = classWrapperAround(program, ref);
-    const wrapper = classWrapper ?? wrapperAround(program, ref);
-    const candidate = { ref, acquisition, wrapper, reportedAt: reportedCall(ref, acquisition, wrapper) };
-    const isLeftToCallers = classWrapper !== undefined || (wrapper !== undefined && hasCallers(program, wrapper));
+  for (const candidate of candidatesIn(program, unit)) {
+    const { ref, acquisition, isLeftToCallers } = candidate;
     const describe = isLeftToCallers ? faultOfWrapper : siteOfHolder;
     const lock = retriesEarlierCall(ref, [...locks.keys()]) ? undefined : describe(program, candidate);
     if (lock !== undefined && !locks.has(candidate.reportedAt)) locks.set(candidate.reportedAt, lock);
@@ -60,6 +54,20 @@ function findLocks(program: Program, unit: FileUnit): Locks {
   return { locks: [...locks.values(), ...checkedFlagLocks(program, unit)], releases: [...releases.values(), ...withoutAcquisition] };
 }
 
+/** The calls of a file that take a lock. `isLeftToCallers`: it is in a wrapper, whose callers hold the lock. */
+export const candidatesIn = defineQuery(
+  (program: Program, unit: FileUnit): readonly (LockCandidate & { readonly isLeftToCallers: boolean })[] =>
+    unit.facts.calls.flatMap((call) => {
+      const ref: CallRef = { unit, call };
+      const acquisition = acquisitionAt(program, ref);
+      if (acquisition === undefined || !isUsedAsLock(program, ref, acquisition)) return [];
+      const classWrapper = classWrapperAround(program, ref);
+      const wrapper = classWrapper ?? wrapperAround(program, ref);
+      const isLeftToCallers = classWrapper !== undefined || (wrapper !== undefined && hasCallers(program, wrapper));
+      return { ref, acquisition, wrapper, reportedAt: reportedCall(ref, acquisition, wrapper), isLeftToCallers };
+    }),
+);
+
 /** An `acquire` wrapper is reported at its primitive, and `keys.map((key) => acquire(key))` at the inner call. */
 function reportedCall({ unit, call }: CallRef, { primitive, via }: Acquisition, wrapper: Wrapper | undefined): CallEvent {
   if (wrapper?.kind === 'acquires') return primitive.ref.unit === unit ? primitive.ref.call : call;
@@ -69,7 +77,7 @@ function reportedCall({ unit, call }: CallRef, { primitive, via }: Acquisition, 
 }
 
 /** `let lock = await acquire(); while (!lock) lock = await acquire();` is one lock, since both calls assign one variable. */
-function retriesEarlierCall({ unit, call }: CallRef, earlier: readonly CallEvent[]): boolean {
+export function retriesEarlierCall({ unit, call }: CallRef, earlier: readonly CallEvent[]): boolean {
   const variable = assignedVariable(unit, call);
   return variable !== undefined && earlier.some((other) => other.function === call.function && assignedVariable(unit, other) === variable);
 }

@@ -45,3 +45,8 @@ export const UNPROVEN_SWEEPER: Ttl = {
   reason: 'no sweeper was shown to run and to free it when it is old',
   suspected: true,
 };
+
+/** A lock that expires, and the time that its holder needs. */
+export interface Lease extends Pick<LockAcquisition, 'location' | 'ttl'> {
+  readonly lasts: LockAcquisition['section']['lasts'];
+}

@@ -28,25 +28,37 @@ import { runsOnlyWhenRefused } from '../paths/refusal.ts';
 import { releasesInFunction } from '../releases/release-calls.ts';
 import { acquisitionAt } from '../wrappers/acquisitions.ts';
 import { durationOfFunction, durationUntil } from './duration.ts';
+import { visitOperation } from './operations.ts';
 import { mayBeThrottle } from './throttles.ts';
 import { newVisit, type Visit } from './visit-state.ts';
 import { visitCalls, visitFunction } from './visit.ts';
 import { effectsAfterConflicts } from './write-conflicts.ts';
 
 export function criticalSection(program: Program, ref: CallRef, acquisition: Acquisition): CriticalSection {
-  const section = sectionOf(program, ref, acquisition, (visit) => withInnerLocks(visit, ref));
+  const section = sectionOf(program, ref, acquisition, { ...WRITES, effectsOf: (visit) => withInnerLocks(visit, ref) });
   // In `getToken()` with no proven write, the lock only avoids duplicate work.
   const isLookup = section.effects.every(({ effect }) => effect === 'unknown') && isSectionNamedAsLookup(ref, acquisition);
   return isLookup ? { ...section, looksUp: true } : section;
 }
 
-type EffectsOf = (visit: Visit) => readonly SectionEffect[];
+/** How long the section takes. Its writes are not examined, which is most of the work. */
+export function durationOfSection(program: Program, ref: CallRef, acquisition: Acquisition): SectionTime | undefined {
+  return sectionOf(program, ref, acquisition, { effectsOf: () => [] }).lasts;
+}
 
-function sectionOf(program: Program, ref: CallRef, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
+/** What a walk through a section collects. */
+interface Collector {
+  readonly onOperation?: Visit['onOperation'];
+  readonly effectsOf: (visit: Visit) => readonly SectionEffect[];
+}
+
+const WRITES: Collector = { onOperation: visitOperation, effectsOf: effectsAfterConflicts };
+
+function sectionOf(program: Program, ref: CallRef, acquisition: Acquisition, collector: Collector): CriticalSection {
   const { callback } = acquisition;
   return callback === undefined
-    ? sectionUntilRelease(program, ref, acquisition, effectsOf)
-    : sectionOfCallbacks(program, callback, acquisition, effectsOf);
+    ? sectionUntilRelease(program, ref, acquisition, collector)
+    : sectionOfCallbacks(program, callback, acquisition, collector);
 }
 
 /** Marks the unfenced writes that a nearer lock guards. A second attempt at the same lock is no inner one. */
@@ -71,7 +83,7 @@ const writesUnder = defineCallQuery((program: Program, ref: CallRef): readonly S
   const acquisition = acquisitionAt(program, ref);
   if (acquisition === undefined || (acquisition.callback === undefined && releasesInFunction(program, ref, acquisition).length === 0))
     return [];
-  return sectionOf(program, ref, acquisition, effectsAfterConflicts).effects;
+  return sectionOf(program, ref, acquisition, WRITES).effects;
 });
 
 /** The function around the call counts only if it runs the section. `getRouter` merely stores a locked handler. */
@@ -83,11 +95,11 @@ function isSectionNamedAsLookup(ref: CallRef, { callback }: Acquisition): boolea
 }
 
 /** The argument may be one of several functions: `withLock(job.key, job.work)` runs any job of a table. */
-function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
+function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquisition, collector: Collector): CriticalSection {
   const candidates = callbacksAt(program, callback);
   const sections = candidates
     .filter((candidate) => candidate.is === 'function')
-    .map((fn) => sectionOfFunction(program, fn, acquisition, effectsOf));
+    .map((fn) => sectionOfFunction(program, fn, acquisition, collector));
   const [first] = sections;
   if (first === undefined) return { seen: 'elsewhere', effects: [], complete: false };
   if (candidates.length === 1) return first;
@@ -101,12 +113,12 @@ function sectionOfCallbacks(program: Program, callback: Ref, acquisition: Acquis
   };
 }
 
-function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acquisition, effectsOf: EffectsOf): CriticalSection {
-  const visit = newVisit(program, acquisition);
+function sectionOfFunction(program: Program, fn: FunctionValue, acquisition: Acquisition, collector: Collector): CriticalSection {
+  const visit = newVisit(program, acquisition, collector.onOperation);
   visit.mayHaveSignal ||= parameterIds(fn.unit, fn.function).length > 0;
   visitFunction(visit, fn, fn.frame);
   const location = locate(fn.unit, fn.unit.function(fn.function)?.span ?? [0, 0]);
-  return { location, ...summarise(visit, effectsOf(visit), durationOfFunction(program, fn, acquisition.primitive)) };
+  return { location, ...summarise(visit, collector.effectsOf(visit), durationOfFunction(program, fn, acquisition.primitive)) };
 }
 
 /** The section ends at the last release, or else at the end of the function. */
@@ -114,7 +126,7 @@ export function sectionUntilRelease(
   program: Program,
   ref: CallRef,
   acquisition: Acquisition,
-  effectsOf = effectsAfterConflicts,
+  collector: Collector = WRITES,
 ): CriticalSection {
   const { unit, call: acquire, frame } = ref;
   const { primitive, via } = acquisition;
@@ -128,9 +140,9 @@ export function sectionUntilRelease(
     .filter((call) => running.has(call) && (releases.includes(call) ? doesMoreThanRelease(program, { unit, call }) : call.span[0] < end))
     .filter((call) => !plainReleases.some((release) => endsSectionBefore(unit, release, outerCallIn(unit, call, acquire.function))))
     .filter((call) => !runsOnlyWhenRefused(ref, call, via) && !cannotFollow(unit, acquire, outerCallIn(unit, call, acquire.function)));
-  const visit = newVisit(program, acquisition);
+  const visit = newVisit(program, acquisition, collector.onOperation);
   visitCalls(visit, { unit, root: acquire.function, from: resumeOffset(unit, acquire), frame }, calls);
-  const section = summarise(visit, effectsOf(visit), durationUntil(program, ref, end, calls, primitive));
+  const section = summarise(visit, collector.effectsOf(visit), durationUntil(program, ref, end, calls, primitive));
   return releases.length === 0 && mayBeThrottle(program, ref, acquisition) ? { ...section, open: true } : section;
 }
 

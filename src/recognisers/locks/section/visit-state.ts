@@ -1,7 +1,7 @@
 /** The state that is carried through a critical section while `visit.ts` collects its side effects. */
 import type { CallEvent, FileUnit } from '../../../link/ir/index.ts';
 import type { NamedCall, SectionEffect } from '../../../link/program-facts.ts';
-import type { CallRef, Program } from '../../../link/values/index.ts';
+import type { CallRef, OperationCallee, Program } from '../../../link/values/index.ts';
 import { sideEffectsOfCalls, sideEffectsOfFunction } from '../../../models/side-effects/index.ts';
 import type { Claim, SideEffect, Stops, Store } from '../../../models/side-effects/index.ts';
 import type { Acquisition, Primitive } from '../model/acquisition.ts';
@@ -13,6 +13,8 @@ export interface Visit {
   readonly program: Program;
   readonly acquisition: Acquisition;
   readonly primitive: Primitive;
+  /** Is given each library call of the section. */
+  readonly onOperation: ((visit: Visit, ref: CallRef, callee: OperationCallee) => void) | undefined;
 
   /** The writes so far, by location. */
   readonly effects: Map<string, SectionEffect>;
@@ -73,12 +75,13 @@ export interface Visit {
   unselectedCalls: number;
 }
 
-export function newVisit(program: Program, acquisition: Acquisition): Visit {
+export function newVisit(program: Program, acquisition: Acquisition, onOperation?: Visit['onOperation']): Visit {
   const { primitive } = acquisition;
   return {
     program,
     acquisition,
     primitive,
+    onOperation,
     effects: new Map(),
     reads: [],
     writes: [],

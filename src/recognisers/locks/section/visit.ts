@@ -29,7 +29,6 @@ import { overridesOfStub, resolveInSection } from './callees.ts';
 import { addCheckpoint, checkpointStops } from './checkpoints.ts';
 import { isDeliberatelyUnawaited, isExcludedCallee, isInExcludedClosure } from './excluded-calls.ts';
 import { isInCacheWriter } from './late-outcome.ts';
-import { visitOperation } from './operations.ts';
 import { isNamedRenewal } from './renewal.ts';
 import { holdsRowLock } from './row-lock.ts';
 import { recordLockCheck, type Visit } from './visit-state.ts';
@@ -158,7 +157,7 @@ function visitCallee(visit: Visit, ref: CallRef, callee: Callee): void {
     case 'operation':
       for (const fn of functionsRunBy(program, ref, callee)) visitFunction(visit, fn, fn.frame);
       if (unreadWorkOf(program, ref, callee) !== 'none') markUnread(visit, ref, callee);
-      visitOperation(visit, ref, pipelinedCommand(ref, callee) ?? callee);
+      visit.onOperation?.(visit, ref, pipelinedCommand(ref, callee) ?? callee);
       return;
     case 'function':
       for (const fn of [callee.fn, ...overridesOfStub(program, callee.fn)]) visitProjectCall(visit, ref, fn);
