@@ -3,19 +3,18 @@
  * `settings.fallacies` turned it on, say, or ESLint started outside the repository. ESLint takes such a comment for unused.
  */
 import { covers, disabledRanges, type DisabledRange } from './disable-comments.ts';
-import { BELOW_THRESHOLD, FAILS_CHECK, type Setup } from './lint-settings.ts';
+import { BELOW_THRESHOLD, type Setup } from './lint-settings.ts';
 import type { LintContext } from './linted-file.ts';
 import type { Report } from './question.ts';
 
-/** One report for each such comment that covers a finding. It is a warning, except under `--quiet`, which applies no warning's fix. */
+/** One warning for each such comment that covers a finding. `--quiet` drops it, and also ESLint's own warning about the comment. */
 export function keptComments(sourceCode: LintContext['sourceCode'], findings: readonly Report[], setup: Setup): readonly Report[] {
   const unlisted = findings.filter(({ rule }) => !(rule in setup.given) && setup.gate?.levels[rule] === undefined);
   if (unlisted.length === 0) return [];
-  const carrier = setup.omitsWarnings === true ? FAILS_CHECK : BELOW_THRESHOLD;
   const ranges = disabledRanges(sourceCode, [...new Set(unlisted.map(({ rule }) => rule))]);
   return ranges.flatMap((range) => {
     const finding = unlisted.find((one) => range.isNamed && covers(range, one));
-    return finding === undefined ? [] : [{ ...finding, ...atComment(range, finding, sourceCode.text), rule: carrier }];
+    return finding === undefined ? [] : [{ ...finding, ...atComment(range, finding, sourceCode.text), rule: BELOW_THRESHOLD }];
   });
 }
 

@@ -1,5 +1,6 @@
 import { ESLint, type Linter } from 'eslint';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { InputError } from '../../src/base/input-error.ts';
 import { World } from '../../src/engine/index.ts';
 import plugin from '../../src/eslint/index.ts';
 import { noSites } from '../../src/recognisers/index.ts';
@@ -33,10 +34,13 @@ async function lint(cwd: string, ...overrideConfig: Linter.Config[]): Promise<re
   return results.flatMap(({ messages }) => messages);
 }
 
+const isAboutInput = (error: unknown): boolean => error instanceof InputError || String(error).includes("settings['fallacies/");
+
 function exitCode(cwd: string, ...configs: Linter.Config[]): Promise<number> {
   return lint(cwd, ...configs).then(
     (messages) => Number(messages.some(({ severity }) => severity === 2)),
-    () => 2,
+    // ESLint also exits with 2 if the plugin crashes, but only a message about the input is meant to do that.
+    (error: unknown) => (isAboutInput(error) ? 2 : Promise.reject(error as Error)),
   );
 }
 
@@ -203,15 +207,27 @@ describe('a rule that the settings turn on', () => {
   ])('in settings.fallacies, with a disable comment %s', (_, text) => {
     const inline = { settings: { fallacies: { rules } } };
 
-    it.each([false, true])('keeps that comment under --fix (--quiet: %s)', async (isQuiet) => {
+    it.each([
+      ['--fix', 'error', [1]],
+      ['--fix', 'warn', [1]],
+      ['--fix --quiet', 'warn', []],
+      ['--quiet', 'off', []],
+    ] as const)('keeps that comment under %s, and adds no error (unused comments: %s)', async (flags, level, severities) => {
       const cwd = repository({ ...REPLICAS, 'a.js': text });
-      const isShown = ({ severity }: { severity: number }) => !isQuiet || severity === 2;
-      const overrideConfig = [inline, UNUSED, checkAt(cwd)];
-      const [result] = await new ESLint({ cwd, overrideConfigFile: true, overrideConfig, fix: isShown, ruleFilter: isShown }).lintFiles(
-        'a.js',
-      );
+      const isShown = ({ severity }: { severity: number }) => !flags.includes('--quiet') || severity === 2;
+      const overrideConfig = [inline, { linterOptions: { reportUnusedDisableDirectives: level } }, checkAt(cwd)];
+      const options = {
+        cwd,
+        overrideConfigFile: true,
+        overrideConfig,
+        fix: flags.includes('--fix') && isShown,
+        ruleFilter: isShown,
+      } as const;
+      const [result] = await new ESLint(options).lintFiles('a.js');
       expect(result.output ?? text).toBe(text);
-      expect(result.messages).toContainEqual(expect.objectContaining({ messageId: 'unlisted', severity: isQuiet ? 2 : 1 }));
+      expect(result.messages.filter(({ ruleId }) => ruleId !== null)).toMatchObject(
+        severities.map((severity) => ({ messageId: 'unlisted', severity })),
+      );
     });
 
     it('has no warning once the rule is listed', async () => {
