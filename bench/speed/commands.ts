@@ -2,7 +2,8 @@
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { filesToType, runSession, type Costs } from '../editor/compare-typing.ts';
+import { filesToType } from '../editor/compare-typing.ts';
+import { takeTurns, type Costs } from '../editor/take-turns.ts';
 import { LIBRARY } from '../editor/setup.ts';
 import { check, contestants, review, typedEslint, type Contestant } from './contestants.ts';
 import { EditedCopy } from './edited-copy.ts';
@@ -37,8 +38,9 @@ async function* cellsOf(directory: string, folder: string, capSeconds: number): 
   const copy = new EditedCopy(directory, files[0] ?? '', path.join(folder, 'copy'));
   const { root } = copy;
   for (const entrant of entrantsFor(copy, folder)) yield [entrant.title, commandCell(await attempt(entrant, root, capSeconds))];
-  yield ['The editor with `configs.editor`', editorCell(runSession(root, files, { config: 'editor', plugin: LIBRARY }))];
-  yield ['The editor with typed typescript-eslint', editorCell(runSession(root, files, { config: 'typed' }))];
+  const { ours, typed } = await takeTurns(root, files, { ours: { config: 'editor', plugin: LIBRARY }, typed: { config: 'typed' } });
+  yield ['The editor with `configs.editor`', editorCell(ours)];
+  yield ['The editor with typed typescript-eslint', editorCell(typed)];
 }
 
 /** In this order, since those that come from `checked` share its cache. */
