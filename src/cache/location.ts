@@ -38,7 +38,7 @@ function isInCheckout(directory: string, root: string): boolean {
 }
 
 /** The directory itself, then each one above it. */
-function ancestors(directory: string): readonly string[] {
+export function ancestors(directory: string): readonly string[] {
   const parent = path.dirname(directory);
   return parent === directory ? [directory] : [directory, ...ancestors(parent)];
 }

@@ -6,6 +6,8 @@ export interface Io {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Where results are cached unless the user names a directory. Absent: nowhere. */
   readonly cacheDirectory?: string;
+  /** Lets the runtime keep its compiled code under that directory. */
+  readonly keepCompiledCode?: (cacheDirectory: string) => void;
   readonly stdout: Output;
   readonly stderr: Output;
   /** Standard output for GitHub annotations, which `stdout` would escape. */

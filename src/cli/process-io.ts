@@ -1,5 +1,5 @@
 import { fstatSync, readFileSync } from 'node:fs';
-import { userCacheDirectory } from '../cache/index.ts';
+import { keepCompiledCode, userCacheDirectory } from '../cache/index.ts';
 import { InputError } from '../base/input-error.ts';
 import type { Io, Output } from './io.ts';
 
@@ -9,6 +9,7 @@ export function processIo(): Io {
     cwd: process.cwd(),
     env: process.env,
     cacheDirectory: userCacheDirectory(),
+    keepCompiledCode,
     stdout: output(process.stdout),
     stderr: output(process.stderr),
     isStdout,

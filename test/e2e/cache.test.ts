@@ -1,8 +1,8 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { cliFile, runDist } from '../support/dist-cli.ts';
 import { scratch } from '../support/scratch.ts';
 
@@ -50,4 +50,49 @@ it('a review that the shell redirects into the repository leaves a cache that an
   expect(stdout).toContain('no-timeout');
   expect(loaded).toContain('chunks/reviewer-');
   expect(loaded).not.toContain('chunks/fresh-evidence-');
+});
+
+describe('compiled code', () => {
+  const OFF = { FALLACIES_CACHE: '', FALLACIES_CACHE_LOCATION: '', NODE_COMPILE_CACHE: '', NODE_DEBUG_NATIVE: 'COMPILE_CACHE' };
+  const codeIn = (folder: string) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /fallacies-code./.test(name));
+  const check = (cwd: string, home: string, flags: readonly string[] = [], env = {}) =>
+    node([cliFile, 'check', '--fail-on', 'never', ...flags], cwd, { ...OFF, HOME: home, XDG_CACHE_HOME: home, ...env });
+
+  it("is kept in the user's cache, and the next run takes the compiler from there", async () => {
+    const home = scratch();
+    const first = await check(scratch(FILES), home);
+    const second = await check(scratch({ ...FILES, 'notes.js': '' }), home);
+    expect(first.stderr).not.toContain('typescript.js was accepted');
+    expect(second.stderr).toContain('typescript.js was accepted');
+  });
+
+  it.each([
+    ['--no-cache', ['--no-cache'], {}],
+    ['--cache-location', ['--cache-location', 'kept'], {}],
+    ['FALLACIES_CACHE=0', [], { FALLACIES_CACHE: '0' }],
+    ['FALLACIES_CACHE_LOCATION', [], { FALLACIES_CACHE_LOCATION: 'kept' }],
+  ])('is not kept under %s', async (_name, flags, env) => {
+    const [cwd, home] = [scratch(FILES), scratch()];
+    expect((await check(cwd, home, flags, env)).stderr).not.toContain('[compile cache]');
+    expect([...codeIn(home), ...codeIn(cwd)]).toEqual([]);
+  });
+
+  it('is not kept in the analysed checkout, wherever the command starts', async () => {
+    const root = scratch({ ...FILES, '.git/': '', 'home/': '' });
+    await check(scratch(), path.join(root, 'home'), [root]);
+    expect(codeIn(root)).toEqual([]);
+  });
+
+  it.each([
+    ['that others can write', (folder: string) => (mkdirSync(folder), chmodSync(folder, 0o770))],
+    ['that others can replace', (folder: string) => chmodSync(path.dirname(folder), 0o777)],
+    ['that is a link', (folder: string) => symlinkSync(scratch(), folder)],
+  ])('is neither read from nor kept in a folder %s', async (_name, prepare) => {
+    const home = scratch({ 'fallacies/': '' });
+    prepare(path.join(home, 'fallacies/fallacies-code'));
+    const { stdout, stderr } = await check(scratch(FILES), home);
+    expect(stdout).toContain('require-timeout');
+    expect(stderr).not.toContain('[compile cache]');
+  });
 });

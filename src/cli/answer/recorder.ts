@@ -24,7 +24,7 @@ import { openCitations } from '../../../checklist/citations/index.ts';
 import { writeAnswers } from './write-answers.ts';
 import { visible } from '../../base/visible.ts';
 import { toWarnings } from '../../report/index.ts';
-import type { CacheFlags } from '../check/cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
 import { gitValue } from '../check/git.ts';
 import { locateFile } from '../path-spelling.ts';
 import { reviewDate } from '../review/review-date.ts';

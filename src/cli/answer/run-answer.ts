@@ -3,7 +3,7 @@ import { splitId } from '../../../checklist/answers/index.ts';
 import { belongsToScope, hasAnswerTo, isDraft, planImport, type Entry, type ImportPlan } from '../../../checklist/answers/record/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { visible } from '../../report/index.ts';
-import type { CacheFlags } from '../check/cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
 import type { Io } from '../io.ts';
 import { selectPaths } from '../select-paths.ts';
 import type { Session } from '../session.ts';

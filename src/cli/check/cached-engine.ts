@@ -1,5 +1,5 @@
 import type { GatheredPlaces } from '../../../checklist/evidence/index.ts';
-import { cacheDirectory, Recorder, ResultCache } from '../../cache/index.ts';
+import { Recorder, ResultCache } from '../../cache/index.ts';
 import { createFileHost, isHeapWarning, portablePath, type DiskHost, type FileSystem } from '../../discover/index.ts';
 import { withCalls } from '../../engine/call-results.ts';
 import { compare } from '../../engine/order.ts';
@@ -7,16 +7,12 @@ import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { StageCache } from '../../engine/stages.ts';
 import type { SettingsTree } from '../../settings/index.ts';
+import { openCacheDirectory, type CacheFlags } from '../cache-directory.ts';
 import type { Io } from '../io.ts';
 import { ownFilesIn } from '../review/tool-output-files.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
 import { loadOrCompute, warnIfNotStored } from '../shared-analysis.ts';
-
-export interface CacheFlags {
-  readonly cache?: boolean;
-  readonly cacheLocation?: string;
-}
 
 /** What is analysed in place of the work tree. */
 export interface Tree {
@@ -44,7 +40,7 @@ export function storedCheck(
   { io, config }: Session,
 ): Analysis | undefined {
   const { root } = request;
-  const directory = cacheDirectory({ root, cwd: io.cwd, env: io.env, given: undefined, fallback: io.cacheDirectory });
+  const directory = openCacheDirectory(root, {}, io);
   if (directory === undefined) return undefined;
   const host = workTreeHost(root, io);
   const load = (hotspots: boolean): Analysis | undefined =>
@@ -59,14 +55,14 @@ function workTreeHost(root: string, io: Io): DiskHost {
 
 async function analyseCached(
   options: AnalysisRequest,
-  { cache: isEnabled = true, cacheLocation: given }: CacheFlags,
+  flags: CacheFlags,
   { io, engine, config }: Session,
   { fileSystem, settings, isBase = false }: Tree,
 ): Promise<RecordedAnalysis> {
   const { root } = options;
   const isWorkTree = fileSystem === undefined;
   const openHost = (): DiskHost => (isWorkTree ? workTreeHost(root, io) : createFileHost(root, { fileSystem }));
-  const directory = isEnabled ? cacheDirectory({ root, cwd: io.cwd, env: io.env, given, fallback: io.cacheDirectory }) : undefined;
+  const directory = openCacheDirectory(root, flags, io);
   // Unsaved text is seldom checked twice.
   if (directory === undefined || options.buffers !== undefined) {
     const mayServeAsBase = options.reportCalls === true && options.buffers === undefined && options.subset?.isForPairing !== true;

@@ -3,7 +3,7 @@ import { InputError } from '../../base/input-error.ts';
 import type { Outcome } from '../../report/index.ts';
 import type { Threshold } from '../threshold.ts';
 import type { RuleSelection } from './analyse-selection.ts';
-import type { CacheFlags } from './cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
 import type { ChangeFlags } from './pre-commit.ts';
 
 export interface CheckOptions extends RuleSelection, CacheFlags, ChangeFlags {

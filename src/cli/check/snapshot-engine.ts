@@ -5,7 +5,8 @@ import type { AnalysisRequest } from '../../engine/request.ts';
 import type { Snapshot } from '../git/snapshot.ts';
 import type { Engine } from '../load-engine.ts';
 import type { Session } from '../session.ts';
-import { withCache, type CacheFlags, type RecordedAnalysis, type Tree } from './cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
+import { withCache, type RecordedAnalysis, type Tree } from './cached-engine.ts';
 
 /** An analysis that says where its files are, if they are not on disk. */
 export interface SourcedAnalysis extends RecordedAnalysis {

@@ -4,7 +4,7 @@ import type { Snapshot } from '../git/snapshot.ts';
 import type { Session } from '../session.ts';
 import { analyseSelection, type RuleSelection } from './analyse-selection.ts';
 import { settingsForBase } from './base-settings.ts';
-import type { CacheFlags } from './cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
 import { isEdited, type CurrentRequest } from './partner-files.ts';
 import { withSnapshot, type SourcedAnalysis } from './snapshot-engine.ts';
 

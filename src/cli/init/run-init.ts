@@ -4,7 +4,7 @@ import { answersTemplate, unansweredItems, ANSWERS_FILE, findAnswersFile } from 
 import { createFile } from '../write-file.ts';
 import { InputError } from '../../base/input-error.ts';
 import { toWarnings, visible } from '../../report/index.ts';
-import type { CacheFlags } from '../check/cached-engine.ts';
+import type { CacheFlags } from '../cache-directory.ts';
 import { reviewDate } from '../review/review-date.ts';
 import { Reviewer } from '../review/reviewer.ts';
 import { selectPaths } from '../select-paths.ts';

@@ -6,11 +6,11 @@ import type { RenderedManifests } from '../../api/index.ts';
 import { readRepository, type ReviewEvidence } from '../../../checklist/evidence/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import { resultOf } from '../../base/recording.ts';
-import { cacheDirectory, ResultCache } from '../../cache/index.ts';
+import { ResultCache } from '../../cache/index.ts';
 import { createFileHost, portablePath, type DiskHost } from '../../discover/index.ts';
 import type { Analysis } from '../../engine/result.ts';
 import type { ScanRecord } from '../../engine/scan-record.ts';
-import type { CacheFlags } from '../check/cached-engine.ts';
+import { openCacheDirectory, type CacheFlags } from '../cache-directory.ts';
 import { progressTo, type ProgressLine } from '../progress.ts';
 import type { Selection } from '../select-paths.ts';
 import type { Session } from '../session.ts';
@@ -135,9 +135,7 @@ export class Reviewer {
 
 /** None with rendered manifests: they may hold real secrets, which the evidence would bring to disk. */
 export function reviewCacheDirectory({ root, manifests = [] }: ReviewSubject, flags: CacheFlags, { io }: Session): string | undefined {
-  const { cache = true, cacheLocation: given } = flags;
-  const { cwd, env, cacheDirectory: fallback } = io;
-  return cache && manifests.length === 0 ? cacheDirectory({ root, cwd, env, given, fallback }) : undefined;
+  return manifests.length === 0 ? openCacheDirectory(root, flags, io) : undefined;
 }
 
 function reviewOf({ evidence, world }: Pick<FreshEvidence, 'evidence' | 'world'>, judging: Judging): Reviewed {
