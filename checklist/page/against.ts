@@ -9,7 +9,7 @@ import { someOf, type PlaceNamer } from './naming.ts';
 
 const MAX_NAMED = 2;
 
-/** What was looked for, by item and kind of risk. A missing shutdown handler also fails item 5.4, but is named once. */
+/** What was looked for, by item and kind of risk. */
 const SOUGHT: Readonly<Partial<Record<string, string>>> = {
   '2.1 no-breaker': 'a circuit breaker',
   '3.7 no-retry-budget': 'a retry budget',

@@ -107,6 +107,8 @@ export interface CodeIndex {
   /** Server code, sorted. */
   readonly files: readonly string[];
   activityIn(path: string): Activity | undefined;
+  /** Whether running `main` may reach the call in `path` that starts a server or a worker. */
+  startsWhenRun(path: string, main: string): boolean;
   /** Whether it registers a route, a consumer or a schedule. */
   hasEntries(path: string): boolean;
   callsPeer(path: string): boolean;

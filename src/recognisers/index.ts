@@ -1,5 +1,6 @@
 export { lazySites, noSites, type Site } from './lazy-sites.ts';
 export { sitesOf } from './sites.ts';
+export { isOnMachine } from './addresses/index.ts';
 export { isDeadCodeAt, nonServerSpansIn } from './deadlines/browser/parts.ts';
 export { bindingClient } from './topology/binding-calls.ts';
 export { entryCountOf, type EntryCount } from './topology/entry-count.ts';

@@ -2,6 +2,7 @@
 import type { Activity, CodeIndex } from '../deployment/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { lineOf } from './line.ts';
+import { runsIn } from './runs.ts';
 
 export function indexCode({ files, sitesOf, topology }: Pick<SystemInput, 'files' | 'sitesOf' | 'topology'>): CodeIndex {
   function activityIn(path: string): Activity | undefined {
@@ -15,8 +16,15 @@ export function indexCode({ files, sitesOf, topology }: Pick<SystemInput, 'files
     return entries[0] && { kind: 'route', at: lineOf(entries[0].location) };
   }
 
+  function startsWhenRun(path: string, main: string): boolean {
+    const { start } = topology.outlineOf(path);
+    const code = { files: topology.filesUsedBy([main]), entries: [], unserved: [], owns: (): boolean => false };
+    return start !== undefined && runsIn(code, topology)(start);
+  }
+
   return {
     files,
+    startsWhenRun,
     activityIn,
     hasEntries: (path) => topology.outlineOf(path).entries.length + sitesOf(path).consumers.length > 0,
     callsPeer: (path) => sitesOf(path).deadlines.length > 0,

@@ -5,13 +5,14 @@ import type { PeerCall } from '../recognisers/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { isSameSpan } from './line.ts';
 import type { Attribution, ServiceModel, SharedFunction, SystemModel } from './model.ts';
+import { isOwnFile } from './runs.ts';
 import { unservedEntries } from './served-entries.ts';
 
 type ServicesAt = SystemModel['servicesAt'];
 
 export function attributeCode(services: readonly ServiceModel[], { topology, packageOf }: SystemInput): Attribution {
   const tests = services.map(({ name, kind, directory, files, entries }) => {
-    const owns = (path: string): boolean => path.startsWith(`${directory}/`) || (packageOf(path) ?? '') === directory;
+    const owns = (path: string): boolean => isOwnFile(path, directory, { packageOf });
     return { name, kind, files, mayRun: topology.mayRunIn({ files, entries, unserved: unservedEntries([...files], topology), owns }) };
   });
   const sharedFiles = record((path: string) => {

@@ -1,7 +1,7 @@
 /** Whether a connection is encrypted. */
 import type { Mesh, MeshDestination } from '../deployment/index.ts';
-import type { PeerCall } from '../recognisers/index.ts';
-import { isLoopback, type Endpoint } from './endpoints.ts';
+import { isOnMachine, type PeerCall } from '../recognisers/index.ts';
+import type { Endpoint } from './endpoints.ts';
 import type { Connection, Peer } from './model.ts';
 import { isHosted } from './peers.ts';
 
@@ -15,7 +15,7 @@ const PLAIN_BY_DEFAULT = /^(redis|amqp|mqtt|mongodb)$/;
 export function transportOfCall(call: PeerCall, { scheme = '', host, tls, assumed, variable }: Endpoint, peer: Peer): State {
   if (call.untraced === true) return 'unknown';
   if (call.tlsOption === 'on') return 'encrypted';
-  if (assumed || (host !== undefined && isLoopback(host))) return 'unknown';
+  if (assumed || (host !== undefined && isOnMachine(host))) return 'unknown';
   if (tls === 'off') return 'plaintext';
   if (tls === 'on' || ENCRYPTED.test(scheme)) return 'encrypted';
   if (host === undefined) return isHosted(peer) && variable === undefined && scheme === '' ? 'encrypted' : 'unknown';

@@ -3,9 +3,8 @@ import type { Location } from '../link/index.ts';
 import type { SystemInput } from './build-system.ts';
 import { lineOf } from './line.ts';
 import type { ChainModel, DependencyModel, ServiceModel, SystemModel } from './model.ts';
+import { runsIn, type Runs } from './runs.ts';
 import { unservedEntries } from './served-entries.ts';
-
-type Runs = (location: Location) => boolean;
 
 interface Known {
   readonly services: readonly ServiceModel[];
@@ -40,20 +39,10 @@ function isTracedWorker({ kind, tracing, workers, consumers, files }: ServiceMod
 }
 
 function runTestOf({ files, entries, workers }: ServiceModel, { topology }: SystemInput): Runs {
-  const mayRun = topology.mayRunIn({
-    files,
-    entries: [...entries, ...workers.flatMap(({ entry }) => entry ?? [])],
-    unserved: unservedEntries([...files], topology),
-    owns: () => false,
-    needsUse: true,
-  });
-  return ({ path, start: { offset } }) => {
-    const innermost = topology.functionsIn(path).findLastIndex(({ start, end }) => start.offset <= offset && offset < end.offset);
-    return mayRun(path, Math.max(0, innermost));
-  };
+  const started = [...entries, ...workers.flatMap(({ entry }) => entry ?? [])];
+  return runsIn({ files, entries: started, unserved: unservedEntries([...files], topology), owns: () => false, needsUse: true }, topology);
 }
 
-/** Undefined if nothing is left, or only the clients of the calls that went. */
 function narrowed(edge: DependencyModel, isKept: Runs): DependencyModel | undefined {
   const { service, consumers } = edge;
   const calls = edge.calls.filter((call) => service.entries.some(({ reaches }) => reaches.has(call)) || isKept(call.origin));

@@ -249,7 +249,7 @@ const cases: Readonly<Record<string, readonly (readonly [ItemVerdict, string, Fi
     ['pass', 'a preStop sleep, then a drain', api(drain, { container: preStop })],
     ['pass', 'a delay in code, then a drain', api("process.on('SIGTERM', () => setTimeout(() => server.close(), 5000));")],
     ['fail', 'a drain with no delay', api(drain)],
-    ['fail', 'decoy: the handler closes only the database', api(`${db}process.on('SIGTERM', () => db.end());`, { container: preStop })],
+    ['partial', 'decoy: the handler closes only the database', api(`${db}process.on('SIGTERM', () => db.end());`, { container: preStop })],
   ],
   '7.7': [
     ['pass', 'three etcd members', etcd(3)],

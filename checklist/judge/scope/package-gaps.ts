@@ -1,5 +1,6 @@
 /** The blind spots behind packages that are not in the catalog. */
 import type { ServiceModel, SystemModel } from '../../../src/system/index.ts';
+import { IGNORED_CLIENT } from '../../model/unresolved-imports.ts';
 import type { Gap } from './gap.ts';
 
 type Kind = Exclude<SystemModel['unknownImports'][number]['kind'], 'missing'>;
@@ -34,16 +35,17 @@ const BEHIND_PACKAGE: Readonly<Record<Kind, Hidden>> = {
 export function unknownPackages({ unknownImports }: SystemModel, only: ServiceModel | undefined): readonly Gap[] {
   const inScope = unknownImports.filter(({ location }) => only?.files.has(location.path) !== false);
   const gaps = new Map<string, Gap>();
-  for (const { kind, name, location, senders } of inScope) {
+  for (const { kind, name, location, senders, isIgnored } of inScope) {
     const key = `${kind} ${name}`;
     if (kind === 'missing' || gaps.has(key)) continue;
     const { noun, what, hides, items, untilDeclared = [] } = BEHIND_PACKAGE[kind];
     const isUnjudged = inScope.some((one) => one.kind === kind && one.name === name && one.hasUnjudgedCalls === true);
-    const why = senders ? 'is a generated client, whose code is not judged' : `looks like a ${noun} package and is not in the catalog`;
+    const generated = isIgnored ? 'is ignored by git and was not read' : senders && 'is a generated client, whose code is not judged';
+    const why = generated ?? `looks like a ${noun} package and is not in the catalog`;
     gaps.set(key, {
       path: location.path,
       line: location.start.line,
-      kind: `unknown ${noun} package`,
+      kind: isIgnored ? IGNORED_CLIENT : `unknown ${noun} package`,
       name,
       files: new Set(inScope.flatMap((one) => (one.name === name ? one.location.path : []))).size,
       reason: `${name} ${why}, so its ${what} may be missed.`,

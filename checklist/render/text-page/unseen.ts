@@ -1,7 +1,7 @@
 /** What the analysis did not see. */
 import type { BlindSpot, Review, ServiceDependency } from '../../model/review.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
-import { MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
+import { IGNORED_CLIENT, MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
 import { incompleteClause } from '../../../src/report/incomplete.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { type Markup } from '../markup.ts';
@@ -90,6 +90,7 @@ export function incompleteLine({ looked: { notCheckedInFull: paths = [] } }: Rev
 function stepFor(spot: BlindSpot | undefined, { code }: Markup): string {
   const command = `fallacies explain ${spot?.package ?? ''}`;
   if (spot?.package !== undefined && spot.reason.endsWith(command)) return `Run ${code(command)} to describe its calls.`;
+  if (spot?.kind === IGNORED_CLIENT) return `Describe its calls under ${code('clients')} in the settings.`;
   if (spot?.kind === 'unreached code') return `If a service runs them, list its entry file in the ${code('services')} setting.`;
   if (spot?.kind === MANY_UNRESOLVED_IMPORTS) return `Generate the missing code, or map its imports with ${code('paths')} in a tsconfig.`;
   return READ_IT;

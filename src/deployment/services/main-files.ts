@@ -53,10 +53,10 @@ function scriptedFiles(projects: Projects, directory: string): MainFile[] {
     .filter(({ path }) => !projects.isLibrary(directory) || !code.hasExports(path) || startsServer(projects, directory, path));
 }
 
-/** The file opens a port, or the package is meant to run and a file of its own that this one imports does. */
+/** Running the file opens a port: in the file itself or, if the package is meant to run, in another file of the package. */
 function startsServer(projects: Projects, directory: string, path: string): boolean {
   const files = projects.isMeantToRun(directory) ? projects.awaitedBy([{ path }]) : [path];
-  return files.some((file) => isInside(file, directory) && projects.code.activityIn(file)?.kind === 'listens');
+  return files.some((file) => isInside(file, directory) && projects.code.startsWhenRun(file, path));
 }
 
 /** Files that nothing imports, and that run when loaded: they export nothing, or an application opens its port in them. */

@@ -12,9 +12,9 @@ export type ModuleResolution =
   | { readonly kind: 'asset' }
   /**
    * `internal` is true if the specifier names a part of the project (by relative path, alias or workspace package) that should exist.
-   * It is false for a git-ignored target, which is taken to be generated.
+   * It is false for a target that git ignores, which is taken to be generated; `ignored` is then its path.
    */
-  | { readonly kind: 'unresolved'; readonly internal: boolean };
+  | { readonly kind: 'unresolved'; readonly internal: boolean; readonly ignored?: string };
 
 /** The version of a package that a file uses. */
 export interface PackageVersion {

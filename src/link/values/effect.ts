@@ -200,7 +200,7 @@ function moduleOf(program: Program, unit: FileUnit, library: LibraryFacts, calle
   return imports.map(({ specifier }) => bareSpecifier(program, unit, specifier)).find((specifier) => isFrom(library, specifier));
 }
 
-function isFrom(library: LibraryFacts, specifier: string): boolean {
+export function isFrom(library: LibraryFacts, specifier: string): boolean {
   return library.packages.some((name) =>
     name.endsWith('*') ? specifier.startsWith(name.slice(0, -1)) : specifier === name || specifier.startsWith(`${name}/`),
   );

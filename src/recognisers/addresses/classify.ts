@@ -114,6 +114,11 @@ const privateAddress = /^(?:10\.|192\.168\.|169\.254\.|172\.(?:1[6-9]|2\d|3[01])
 /** `orders.billing` is a service in a namespace, so only a country code or a common top-level domain counts as public. */
 const publicName = /\.(?:com|org|net|edu|gov|info|biz|cloud|xyz|(?!db|ns|qa|mq)[a-z]{2})$/i;
 
+/** The machine itself, or its cloud's metadata service: traffic to either crosses no network. */
+export function isOnMachine(host: string): boolean {
+  return isLoopback(host) || isMetadata(host) || host === '0.0.0.0';
+}
+
 /** How far traffic to the host travels. Placeholders count as local. */
 export function hostScope(host: string): 'local' | 'internal' | 'public' {
   const verdict = hostVerdict(host, { hasPort: false });

@@ -1,4 +1,4 @@
 /** The exports that other recognisers may use. */
 export { remoteCallLiterals } from './addresses.ts';
-export { hostScope } from './classify.ts';
+export { hostScope, isOnMachine } from './classify.ts';
 export { callsOwnServer } from './own-server.ts';

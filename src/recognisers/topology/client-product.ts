@@ -1,7 +1,7 @@
 /** The product that a client connects to, including the database behind an ORM. */
 import { dialects, type LibraryFacts, type Product } from '../../catalog/index.ts';
 import { tokenise } from '../../link/heuristics/index.ts';
-import { libraryRef, optionsIncludingUnresolved, packagesInArguments, possibleValuesOf } from '../../link/values/index.ts';
+import { isFrom, libraryRef, optionsIncludingUnresolved, packagesInArguments, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
 import { awsProduct, productNamed, productOfModule } from '../../models/libraries/index.ts';
 import { databaseNamed, databasesAt, onlyDatabase, prismaProvider } from '../../models/schemas/index.ts';
@@ -9,11 +9,11 @@ import { clientLayers } from '../locks/index.ts';
 import { memberRef } from '../retries/index.ts';
 import { optionObjects } from './address.ts';
 
-/** `creation` is the construction of the client, where it was found. */
+/** `creation` is the construction of the client, where it was found, and `path` the file that uses it. */
 export function clientProduct(
   program: Program,
   library: LibraryFacts,
-  module: string | undefined,
+  { module, path }: { readonly module: string | undefined; readonly path: string },
   creation: CallRef | undefined,
 ): Product | undefined {
   if (library.category === 'mail' && creation && sendsThroughSes(program, creation)) return productNamed('AWS SES');
@@ -22,12 +22,21 @@ export function clientProduct(
   const imported = productOfModule(module ?? '');
   if (library.traits?.namesAwsService === true) return imported ?? awsProduct(/^[A-Z]/.test(name) ? name.replace(/Client$/, '') : '');
   if (library.traits?.wrapsStore === true) return creation && (storeOfDriver(program, creation) ?? wrappedStore(program, creation, name));
-  const main = productOfModule(library.packages[0] ?? '');
+  if (library.category !== 'database') return imported ?? onlyProductOf(program, library, path);
   // `firebase-admin` also exports the client of a database.
-  const product = library.category === 'database' && imported?.kind === 'external' ? main : (imported ?? main);
-  if (product?.oneOf === undefined || library.category !== 'database' || creation === undefined) return product;
+  const product = imported === undefined || imported.kind === 'external' ? productOfModule(library.packages[0] ?? '') : imported;
+  if (product?.oneOf === undefined || creation === undefined) return product;
   const provider = library.traits?.hasPrismaSchema === true ? prismaProvider(program, creation.unit) : undefined;
   return databaseNamed(name) ?? configuredDatabase(program, creation) ?? provider ?? product;
+}
+
+/** The Azure SDK has a package for each product, so only a manifest that lists just one of them says which is meant. */
+function onlyProductOf({ binder }: Program, library: LibraryFacts, path: string): Product | undefined {
+  const only = (packages: readonly string[]): Product | undefined => {
+    const [first, ...others] = new Set(packages.map(productOfModule));
+    return others.length === 0 ? first : undefined;
+  };
+  return only(library.packages) ?? only(binder.dependenciesAt(binder.packageOf(path)).filter((name) => isFrom(library, name)));
 }
 
 /** `createTransport({ SES })` talks to no SMTP server. */

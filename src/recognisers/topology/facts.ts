@@ -241,6 +241,8 @@ export interface UnknownImport {
   readonly isRemote?: true;
   /** It is no package: `name` is the path of a module that is not judged, and these files send its requests. */
   readonly senders?: readonly string[];
+  /** It is no package: `name` is the path of a module that git ignores, and the location is a call into it. */
+  readonly isIgnored?: true;
 }
 
 /** A call, decorator or base class that comes from an uncatalogued package. */

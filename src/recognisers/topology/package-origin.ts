@@ -31,14 +31,22 @@ interface Access {
 
 /** The uncatalogued packages that a value may come from. */
 export function packageOriginsOf(program: Program, unit: FileUnit, id: ValueId): readonly PackageOrigin[] {
-  const reached = accessesBehind({ unit, of: id, path: [] }, (at) => (asksCallers(at) ? importsBehind : sourcesOfAccess)(program, at));
-  return reached.flatMap((at) => originAt(program, at) ?? []);
+  return accessesOf(program, unit, id).flatMap((at) => originAt(program, at) ?? []);
+}
+
+/** The paths of the modules that git ignores, and that a value may come from. */
+export function ignoredModulesBehind(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
+  return accessesOf(program, unit, id).flatMap((at) => ignoredModuleAt(program, at) ?? []);
+}
+
+function accessesOf(program: Program, unit: FileUnit, id: ValueId): readonly Access[] {
+  return accessesBehind({ unit, of: id, path: [] }, (at) => (asksCallers(at) ? importsBehind : sourcesOfAccess)(program, at));
 }
 
 /** A client that passes through a helper leads to every caller of that helper, and every use of its result leads there again. */
 const importsBehind = defineQuery(
   (program: Program, parameter: Access): readonly Access[] =>
-    accessesBehind(parameter, (at) => sourcesOfAccess(program, at)).filter((at) => originAt(program, at) !== undefined),
+    accessesBehind(parameter, (at) => sourcesOfAccess(program, at)).filter((at) => typeof at.of === 'string'),
   { key: (_program, { unit, of, path }) => JSON.stringify([unit.path, of, path]) },
 );
 
@@ -61,6 +69,11 @@ function originAt(program: Program, { unit, of, path }: Access): PackageOrigin |
   const target = typeof of === 'string' ? program.binder.resolve(unit.path, of) : undefined;
   if (target?.kind !== 'package' || program.catalog.knowsPackage(target.name)) return undefined;
   return { package: target.name, module: target.name + target.subpath, path };
+}
+
+function ignoredModuleAt(program: Program, { unit, of }: Access): string | undefined {
+  const target = typeof of === 'string' ? program.binder.resolve(unit.path, of) : undefined;
+  return target?.kind === 'unresolved' ? target.ignored : undefined;
 }
 
 function throughValue(program: Program, at: Access, value: Value | undefined): readonly Access[] {

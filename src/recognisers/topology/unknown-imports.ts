@@ -3,15 +3,16 @@ import { filePosition, filesUsedBy, operationsIn } from '../../link/callgraph/in
 import { LOCK_PACKAGE, QUEUE_PACKAGE, QUEUE_PRODUCT, type PackageKind } from '../../link/heuristics/index.ts';
 import { locate, type FileUnit } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
-import type { Program } from '../../link/values/index.ts';
+import { calleeOf, type Program } from '../../link/values/index.ts';
 import type { PackageUse, UnknownImport } from './facts.ts';
-import { isUnknownPackage, packageUsesIn } from './package-uses.ts';
+import { ignoredModulesBehind } from './package-origin.ts';
+import { isStandardMethod, isUnknownPackage, mayBeSync, mayGivePromise, packageUsesIn } from './package-uses.ts';
 
 /** `import './missing'`, generated clients, and uncatalogued packages by their names and their use. One for each package and kind. */
 export function unknownImportsIn(program: Program, unit: FileUnit): readonly UnknownImport[] {
   const used = packageUsesIn(program, unit).flatMap((use) => use.kinds.flatMap((kind) => byUse(program, use, kind) ?? []));
   const found = new Map<string, UnknownImport>();
-  for (const one of [...byName(program, unit), ...used]) {
+  for (const one of [...byName(program, unit), ...ignoredClients(program, unit), ...used]) {
     const key = `${one.kind} ${one.name}`;
     const { isOnlyByVerb, ...first } = found.get(key) ?? one;
     found.set(key, {
@@ -39,6 +40,17 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
       if (kind === undefined || (kind === 'lock' && declaresLock(program, unit.path, name))) return [];
       return [{ kind, name, location: locate(unit, span) }];
     });
+}
+
+/** `await stock.listItems()`, where `stock` comes from a module that git ignores. The settings or the catalog may describe the call. */
+function ignoredClients(program: Program, unit: FileUnit): readonly UnknownImport[] {
+  return unit.facts.calls
+    .filter((call) => mayGivePromise(unit, call) && !mayBeSync(unit, call) && !isStandardMethod(unit.callName(call)))
+    .flatMap((call) =>
+      ignoredModulesBehind(program, unit, call.callee)
+        .filter(() => calleeOf(program, { unit, call }).is !== 'operation' && program.evaluate({ unit, id: call.callee }).is !== 'library')
+        .map((name): UnknownImport => ({ kind: 'http', name, isIgnored: true, location: locate(unit, call.span) })),
+    );
 }
 
 /** For a module that is not judged, such as OpenAPI's output: the files of such code through which it sends requests. */

@@ -70,7 +70,11 @@ describe('a relative import', () => {
   });
 
   it('that git ignores is generated, and not missing', () => {
-    expect(binder.resolve('src/main.ts', './generated/client')).toEqual({ kind: 'unresolved', internal: false });
+    expect(binder.resolve('src/main.ts', './generated/client')).toEqual({
+      kind: 'unresolved',
+      internal: false,
+      ignored: 'src/generated/client',
+    });
   });
 
   it.each(['virtual:routes', 'https://example.com/x.js', 'data:text/javascript,1', 'cloudflare:workers', '~icons/lucide/x'])(

@@ -72,7 +72,7 @@ describe('tsconfig paths', () => {
 
   it('lead to generated code that git ignores', () => {
     const files = { 'tsconfig.json': '{ "compilerOptions": { "paths": { "@gen/*": ["./gen/*"] } } }' };
-    expect(resolve(files, 'src/main.ts', '@gen/x', ['gen/'])).toEqual({ kind: 'unresolved', internal: false });
+    expect(resolve(files, 'src/main.ts', '@gen/x', ['gen/'])).toEqual({ kind: 'unresolved', internal: false, ignored: 'gen/x' });
   });
 });
 
@@ -80,7 +80,11 @@ describe('rootDirs', () => {
   it('are merged when resolving a relative import', () => {
     const files = { 'tsconfig.json': '{ "compilerOptions": { "rootDirs": [".", "./types"] } }', 'types/app/route.ts': '' };
     expect(resolve(files, 'app/main.ts', './route')).toEqual({ kind: 'file', path: 'types/app/route.ts' });
-    expect(resolve(files, 'app/main.ts', './+types/x', ['types/app/+types/'])).toEqual({ kind: 'unresolved', internal: false });
+    expect(resolve(files, 'app/main.ts', './+types/x', ['types/app/+types/'])).toEqual({
+      kind: 'unresolved',
+      internal: false,
+      ignored: 'types/app/+types/x',
+    });
   });
 });
 
