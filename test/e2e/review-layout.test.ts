@@ -6,6 +6,7 @@ import { DEMO } from '../checklist/render/reviews.ts';
 import { isBrowserMissing, launchChromium, skipWithoutBrowser } from '../support/browser.ts';
 import { fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
+import { SERVICES, twoServices } from '../support/two-services.ts';
 
 let browser: Browser;
 
@@ -75,4 +76,35 @@ it('starts the reason empty after Enter on Dismiss, and covers it with no count'
   expect(await opacity()).toBe('0');
   await box.focus();
   expect([await opacity(), await page.innerText('#save')]).toEqual(['1', '1 answer to save.']);
+});
+
+const OVERFLOWING = `[...document.querySelectorAll('html, nav .links, section.prose .scroll')].filter((one) => one.scrollWidth > one.clientWidth).length`;
+
+it('fits the closed risks and the tables of a merged page into 400 px', async () => {
+  const [root, folder] = [twoServices(), scratch()];
+  const reason = 'Nobody has restored `services/orders/src/main.js` from a backup';
+  await fallacies(
+    root,
+    'answer',
+    '--risk',
+    'No backup',
+    '--severity',
+    'high',
+    '--reason',
+    reason,
+    '--accept',
+    'Rare',
+    '--expires',
+    '2099-01-31',
+  );
+  const reports = SERVICES.map((service) => path.join(folder, `${service}.json`));
+  for (const [index, service] of SERVICES.entries()) await fallacies(root, 'review', '--service', service, '--output', reports[index]);
+  await fallacies(root, 'merge', ...reports, '--format', 'html', '--output', path.join(folder, 'merged.html'));
+  await fallacies(root, 'review', '--output', path.join(folder, 'page.html'));
+  const page = await browser.newPage({ viewport: { width: 400, height: 700 }, offline: true });
+  onTestFinished(() => page.close());
+  for (const [name, section] of Object.entries({ 'merged.html': '#open-work', 'page.html': '#closed-risks' })) {
+    await page.goto(pathToFileURL(path.join(folder, name)).href);
+    expect([await page.isVisible(`${section} table`), await page.evaluate(OVERFLOWING)], name).toEqual([true, 0]);
+  }
 });

@@ -24,7 +24,12 @@ function list(items: readonly ListItem[], ordered = false): Child {
 function table(head: readonly string[], rows: readonly Row[]): string {
   if (rows.length === 0) return '';
   const header = h('tr', {}, ...head.map((cell) => h('th', { scope: 'col' }, trusted(cell))));
-  const body = rows.map((row) => [h('tr', { id: row.id }, ...row.cells.map((cell) => h('td', {}, trusted(cell)))), trusted('\n')]);
+  // A narrow screen prints the name of its column with each cell.
+  const names = head.map((cell) =>
+    cell.replace(/<[^<>]*>/g, '').replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code))),
+  );
+  const cellOf = (cell: string, index: number): Html => h('td', { 'data-column': names[index] }, trusted(cell));
+  const body = rows.map((row) => [h('tr', { id: row.id }, row.cells.map(cellOf)), trusted('\n')]);
   const content = h('table', {}, h('thead', {}, header), h('tbody', {}, body));
   return h('div', { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': `${head[0] ?? ''} table` }, content).html;
 }
