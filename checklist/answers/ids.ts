@@ -61,7 +61,7 @@ export function unusedId(title: string, taken: ReadonlySet<string>): string {
   const slug = riskIdOf(title);
   const stem = slug.split('-').length > ID_WORDS ? firstWords(title) : slug;
   let id = stem;
-  for (let suffix = 2; taken.has(id) || isReservedId(id) || Object.hasOwn(riskKinds, id) || parseLabel(id); suffix++)
+  for (let suffix = 2; taken.has(id) || isReservedId(id) || isFingerprint(id) || Object.hasOwn(riskKinds, id) || parseLabel(id); suffix++)
     id = `${stem}-${suffix}`;
   return id;
 }

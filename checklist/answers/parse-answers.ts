@@ -18,6 +18,7 @@ import type {
   StatementEntry,
   TriageEntry,
 } from '../model/review.ts';
+import { NO, YES } from '../model/answer-fault.ts';
 import { InputError } from '../../src/base/input-error.ts';
 import { FieldReader, type Fields, type Spellings } from './field-reader.ts';
 import {
@@ -39,8 +40,6 @@ import { splitId } from './service-ids.ts';
 import { parseTextTree, type Field, type Problem, type TextTree } from './text-tree.ts';
 import { readUsedBy } from './used-by.ts';
 
-const YES = /^(?:yes|y|true)\.?$/i;
-const NO = /^(?:no|n|false)\.?$/i;
 const NOT_APPLICABLE = /^(?:n[/.]?a|not[ -]applicable)\.?$/i;
 const ANSWERS: Spellings<Answer['answer']> = [
   ['yes', YES],

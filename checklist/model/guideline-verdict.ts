@@ -32,6 +32,47 @@ interface Grounds {
   readonly hasSafeguard: boolean;
 }
 
+/** Something that is open under a guideline, or that an answer on the page can open. */
+export interface Matter {
+  /** A `draft` is a risk that nobody has confirmed, and a `practice` a safeguard that was looked for and not found. */
+  readonly kind: 'problem' | 'risk' | 'draft' | 'practice';
+  readonly id: string;
+  readonly title?: string;
+  readonly severity?: string;
+  /** Those under which it is listed. */
+  readonly guidelines?: readonly number[];
+  /** Its position among the places of its problem. */
+  readonly place?: number | undefined;
+  /** It is open only without this dismissal. */
+  readonly dismissedBy?: string;
+  /** It is open only without one of these risks. */
+  readonly coveredBy?: readonly string[];
+}
+
+/** What the page's script needs to give the verdict that the next review will. */
+export interface VerdictBasis {
+  /** The grounds that no answer on the page changes. */
+  readonly fixed: Omit<Grounds, 'hasFault' | 'hasGap' | 'hasWorkToJudge'>;
+  readonly matters: readonly Matter[];
+  /** The risks whose closing would make the recorded rating outdated. */
+  readonly behindRating: readonly string[];
+}
+
+export function weightOf({ kind, severity }: Pick<Matter, 'kind' | 'severity'>): 'fault' | 'gap' | 'to judge' {
+  if (kind === 'draft') return 'to judge';
+  return kind === 'practice' || (kind === 'problem' && severity === 'low') ? 'gap' : 'fault';
+}
+
+export function groundsOf(open: readonly Matter[], openHotspots: number, fixed: VerdictBasis['fixed']): Grounds {
+  const weights = new Set(open.map(weightOf));
+  return {
+    ...fixed,
+    hasFault: weights.has('fault'),
+    hasGap: weights.has('gap'),
+    hasWorkToJudge: weights.has('to judge') || openHotspots > 0,
+  };
+}
+
 export function isDeciding(rating: string): rating is DecidingRating {
   return Object.hasOwn(RATED, rating);
 }

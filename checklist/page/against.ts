@@ -22,6 +22,10 @@ const SOUGHT: Readonly<Partial<Record<string, string>>> = {
   '10.1 no-decision-record': 'recent decision records',
 };
 
+export function isSought(item: string, risk: string): boolean {
+  return SOUGHT[`${item} ${risk}`] !== undefined;
+}
+
 /** Open work as it weighs on one guideline. */
 export interface Fault {
   readonly work: OpenWork;
@@ -70,7 +74,7 @@ function firstFew(texts: readonly string[], separator: string, and: string): str
 }
 
 /** A reviewer's title loses its markup and its citations. */
-function plainTitle(title: string): string {
+export function plainTitle(title: string): string {
   const lines = parseReviewerText(title).flatMap((block) => block.lines);
   const words = lines.map((spans) => spans.flatMap(({ kind, value }) => (kind === 'citation' ? [] : value)).join('')).join(' ');
   return words.replace(/[ .]$/, '');

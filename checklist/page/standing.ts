@@ -1,9 +1,11 @@
 /** The row of each guideline. It reads only the review, so it also serves stored reports. */
-import { guidelineVerdict, isDeciding, VERDICTS } from '../model/guideline-verdict.ts';
+import { groundsOf, guidelineVerdict, isDeciding, VERDICTS, weightOf, type VerdictBasis } from '../model/guideline-verdict.ts';
 import { count } from '../judge/checks/evidence.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import type { GuidelineReview, InPlace, Review, Standing } from '../model/review.ts';
+import { reaches } from '../model/severity.ts';
 import { faultsOf, faultsText, hotspotsText, notSeenIn, reservations, type Fault } from './against.ts';
+import { closedMatters, openMatters } from './matters.ts';
 import { placeNamer, someOf, type PlaceNamer } from './naming.ts';
 
 /** Call it again whenever the open work changes. Without `inPlace`, each guideline keeps the credit that it has. */
@@ -14,6 +16,32 @@ export function withStandings(review: Review, inPlace?: ReadonlyMap<number, read
     return { ...guideline, standing: standingOf(guideline, credit ?? [], review, label) };
   });
   return { ...review, guidelines };
+}
+
+/** For the HTML page, in the order of the guidelines. */
+export function verdictBases(review: Review): readonly VerdictBasis[] {
+  return review.guidelines.map((guideline) => ({
+    fixed: fixedGrounds(guideline, guideline.standing?.inPlace ?? []),
+    matters: [...openMatters(guideline, review), ...closedMatters(guideline, review)],
+    behindRating: risksBehindRating(guideline, review),
+  }));
+}
+
+function fixedGrounds({ verdict }: GuidelineReview, inPlace: readonly InPlace[]): VerdictBasis['fixed'] {
+  return { isProven: verdict === 'pass', hasSafeguard: inPlace.length > 0 };
+}
+
+/** See `closedSince`, which cannot tell whether a rating of the same day came first unless the record tracks outcomes. */
+function risksBehindRating(
+  { rating }: GuidelineReview,
+  { reviewerRisks = [], closedRisks = [], conclusion, date }: Review,
+): readonly string[] {
+  const { on, holds, gaps, risks = [], closedRisks: closed = [] } = rating ?? {};
+  const knowsOutcomes = closedRisks.some(({ id, severity }) => closed.includes(id) && reaches(severity, 'high'));
+  if (on === date && !knowsOutcomes && (holds ?? gaps ?? conclusion?.recommendation?.commit) === undefined) return [];
+  return reviewerRisks.flatMap(({ id, origin, severity }) =>
+    risks.includes(id) && origin === 'risk' && reaches(severity, 'high') ? id : [],
+  );
 }
 
 /** Each guideline has one question that is asked even without hotspots. */
@@ -27,21 +55,14 @@ function generalQuestion(number: number): string {
 function standingOf(guideline: GuidelineReview, inPlace: readonly InPlace[], review: Review, label: PlaceNamer): Standing {
   const { number } = guideline;
   const open = faultsOf(guideline, review);
-  const minor = open.filter(({ work, severity }) => work.kind === 'problem' && severity === 'low');
+  const minor = open.filter(({ work: { kind }, severity }) => weightOf({ kind, severity }) === 'gap');
   const faults = open.filter((fault) => !minor.includes(fault));
   const notSeen = notSeenIn(guideline, review, label);
   const places = review.pageQuestions.flatMap((question) => (question.guideline === number ? question.places : []));
   const hotspots = places.filter(({ state }) => state === 'open').length;
-  const drafts = review.openWork.filter(
-    (work) => work.kind === 'risk' && work.guidelines.includes(number) && !open.some((fault) => fault.work === work),
-  ).length;
-  const grounds = {
-    hasFault: faults.length > 0,
-    hasGap: minor.length + notSeen.length > 0,
-    hasWorkToJudge: hotspots + drafts > 0,
-    isProven: guideline.verdict === 'pass',
-    hasSafeguard: inPlace.length > 0,
-  };
+  const matters = openMatters(guideline, review);
+  const drafts = matters.filter(({ kind }) => kind === 'draft').length;
+  const grounds = groundsOf(matters, hotspots, fixedGrounds(guideline, inPlace));
   const verdict = VERDICTS[guidelineVerdict(grounds)].stored;
   const rating = ratingOf(guideline, review);
   // Beside a fault, hotspots are only counted.

@@ -1,3 +1,5 @@
+import type { VerdictBasis } from '../model/guideline-verdict.ts';
+import type { PageRecord } from '../model/page-record.ts';
 import type { Review } from '../model/review.ts';
 import type { PageOptions } from './markup.ts';
 
@@ -18,8 +20,9 @@ export interface FormSources {
   readonly identity: string;
   /** Stands for the code and the recorded answer of an id, so that the import can tell if either has changed. */
   readonly seen: (id: string) => string;
-  /** The time of each chair's last saved file that the record has. A correction stays in the browser until then. */
-  readonly imported: Readonly<Record<string, string>>;
+  readonly record: PageRecord;
+  /** In the order of the guidelines. */
+  readonly bases: readonly VerdictBasis[];
   /** What an outcome that is signed on this page has seen. */
   readonly listed: string;
 }

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listedOn, type Review } from '../../checklist/index.ts';
 import { readListed } from '../../checklist/page/listed.ts';
-import { importTimes, seenTokens } from '../../checklist/answers/record/seen-tokens.ts';
+import { pageRecord, seenTokens } from '../../checklist/answers/record/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { commitAll } from '../support/git-repository.ts';
 import { openRecord } from '../support/open-record.ts';
@@ -207,7 +207,8 @@ it('signs and orders files without a name, or asks for one', async () => {
   await imported(root, ofImporter, 1);
   expect((await answerBatch(root, { ...first, browser: 'a\nb' })).stderr).toContain("'browser' is damaged");
   const review = await reviewOf(root);
-  expect([review.triage, importTimes(review, root)[browser]]).toMatchObject([[{ dismissed: 'Two', by: 'checkout team' }], second.saved]);
+  expect(review.triage).toMatchObject([{ dismissed: 'Two', by: 'checkout team' }]);
+  expect(pageRecord(review, root).receipts).toContainEqual({ from: [browser], saved: second.saved, refused: [] });
   writeFileSync(path.join(root, 'design-review.yml'), 'version: 1\n');
   expect((await answerBatch(root, first)).stderr).toContain('Add --by NAME');
   expect((await answerBatch(root, first, '--by', 'Di')).code).toBe(0);
@@ -226,8 +227,8 @@ it("refuses another subject's token, and keys that the subject does not take", a
     { ...risk, id: 'lost' },
     { ...risk, title: '', owner: 'ops' },
   ];
-  for (const entry of wrong) expect((await answerBatch(root, { ...file, entries: [entry] })).code).toBe(2);
-  expect(answersText(root)).toBe(before);
+  for (const entry of wrong) expect((await answerBatch(root, { ...file, entries: [entry] })).code).toBe(1);
+  expect(answersText(root).replace(/\n+imports:[^]*/, '\n')).toBe(before);
 });
 
 it('deletes a risk only for the chair who raised it, if nobody else has touched it', { timeout: 300_000 }, async () => {

@@ -123,8 +123,9 @@ it("refuses another repository's file and a damaged one", async () => {
   const [root, clone] = [placesProject(), placesProject()];
   const file = await saved(root, [{ id: 0, dismissed: 'Safe' }]);
   expect(await answerBatch(clone, file)).toMatchObject({ code: 2, stderr: expect.stringContaining('--from') as string });
-  for (const damage of [{ seen: 'x' }, { seen: undefined }, { id: 'G1' }, { dismissed: ' ' }, { remove: true }, { withdrawn: true }])
-    expect((await answerBatch(root, { ...file, entries: [{ ...file.entries[0], ...damage }] })).code).toBe(2);
+  for (const damage of [{ seen: 'x' }, { id: 'G1' }, { dismissed: ' ' }, { remove: true }, { withdrawn: true }])
+    expect((await answerBatch(root, { ...file, entries: [{ ...file.entries[0], ...damage }] })).code).toBe(1);
+  expect((await answerBatch(root, { ...file, entries: [{ ...file.entries[0], seen: undefined }] })).code).toBe(2);
   expect([root, clone].map(answersText)).toEqual([SIGNED, SIGNED]);
   await answerBatch(clone, file, '--from', file.page.repository);
   expect(await statesOf(clone)).toEqual(['settled', 'open', 'open']);

@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Review } from '../../checklist/index.ts';
-import { seenTokens } from '../../checklist/answers/record/seen-tokens.ts';
+import { pageRecord, seenTokens } from '../../checklist/answers/record/index.ts';
 import { answersText, SIGNED } from '../support/answer-project.ts';
 import { write } from '../support/git-repository.ts';
 import { placesOf, placesProject, reviewOf } from '../support/places-project.ts';
@@ -98,6 +98,8 @@ it("records each person's answer or names it in a conflict, in every order", { t
         );
         if (!isNamed) expect(recordedIn(review)[subject], answersText(root)).toMatchObject(values);
       }
+      const receipted = pageRecord(review, root).receipts.flatMap(({ refused }) => refused.map(({ id }) => id.slice(0, 8)));
+      expect(receipted.sort()).toEqual(conflicts.map(({ id }) => id.slice(0, 8)).sort());
       expect((review.reviewerRisks ?? []).length).toBeLessThan(2);
     }
   });

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { marked } from 'marked';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Review } from '../../checklist/index.ts';
+import { verdictBases, type Review } from '../../checklist/index.ts';
 import { toHtml, toMarkdown } from '../../checklist/render/index.ts';
 import { answeredDemo, concludedDemo, CONCLUSION_TEXTS, HOSTILE_TEXT, RISK_TITLES } from '../checklist/render/answered-demo.ts';
 import { MEETING_TEXTS, meetingDemo } from '../checklist/render/meeting-demo.ts';
@@ -28,6 +28,7 @@ let blank: Promise<string> | undefined;
 const blankHtml = (): Promise<string> =>
   (blank ??= fallacies(DEMO, 'review', '--no-answers', '--format', 'html').then(({ stdout }) => stdout));
 const review = JSON.parse(await report('json')) as Review;
+const NO_RECORD = { receipts: [], statements: [], obstacles: () => undefined };
 const NO_SOURCES = { lines: () => undefined, isRedacted: true, rulePage: () => undefined };
 
 let browser: Browser;
@@ -132,7 +133,9 @@ describe('the HTML report', () => {
   it('objects to a rating of met until the serious problem is dismissed', async () => {
     const page = await open(await blankHtml());
     await page.locator('#g4').getByLabel('Met', { exact: true }).check();
-    expect(await page.locator('#conflict-4').innerText()).toBe('Rated met, but 1 high or critical problem is open.');
+    expect(await page.locator('#conflict-4').innerText()).toBe(
+      'Rated met, but 1 high or critical problem is open: The wall clock decides what is newer (high).',
+    );
     expect(await page.locator('#rated-4').innerText()).toBe('(rated met, but 1 serious open)');
     await page.locator('#g4').getByLabel('Dismiss', { exact: true }).check();
     await page.keyboard.type('One writer');
@@ -220,7 +223,7 @@ describe('the HTML report', () => {
   });
 
   it.each(['A4', 'Letter'])('prints the minutes on at most four %s sheets, with folded answers', async (format) => {
-    const form = { identity: 'minutes', seen: () => '', imported: {}, listed: '' };
+    const form = { identity: 'minutes', seen: () => '', record: NO_RECORD, bases: verdictBases(review), listed: '' };
     const page = await open(await toHtml(withRows(review, 300), { ...NO_SOURCES, form }));
     await page.getByText('295 more').click();
     await page.locator('.place', { hasText: 'Row 200 ' }).getByLabel('Fine', { exact: true }).check();
@@ -286,7 +289,7 @@ describe('the HTML report', () => {
   });
 
   it('prints every place of a problem in the hand-out, and says what it leaves out', async () => {
-    const form = { identity: 'hand-out', seen: () => '', imported: {}, listed: '' };
+    const form = { identity: 'hand-out', seen: () => '', record: NO_RECORD, bases: verdictBases(review), listed: '' };
     const page = await open(await toHtml(withRows(review, 20), { ...NO_SOURCES, form }));
     expect(await page.locator('.left-out:visible').count()).toBe(0);
     await page.getByText('15 more', { exact: true }).click();

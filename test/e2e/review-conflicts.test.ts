@@ -1,8 +1,11 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
 import { answersText } from '../support/answer-project.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
 import { pageMeeting } from '../support/page-meeting.ts';
+import { PLAIN_CALLS } from '../support/two-services.ts';
 
 let browser: Browser;
 
@@ -117,14 +120,144 @@ it('tells the one who assigned a risk who closed it, and reopens it for them', a
   await ann.run(['answer', 'no-backup', '--dismiss', 'The host has one', '--by', 'Bo']);
   expect((await ann.run(await ann.save())).code).toBe(1);
   await ann.open();
-  expect(await ann.page.innerText('#conflicts')).toMatch(/Recorded by Bo on [\d-]+: Rejected · The host has one/);
+  expect(await ann.page.innerText('#conflicts')).toMatch(/Recorded by Bo on [\d-]+: Dismissed · The host has one/);
   await ann.page.getByRole('button', { name: 'Reopen and keep mine' }).click();
   expect((await ann.run(await ann.save())).code).toBe(0);
   expect((await ann.review()).reviewerRisks).toMatchObject([{ owner: 'ops', by: 'Cy' }]);
   await expectSettled(ann);
 });
 
-it('prints every conflict', async () => {
+/** Bo has accepted the risk that Ann has dismissed, and has the conflict on the page. */
+async function contestedRisk() {
+  const ann = await pageMeeting(browser, 'Ann');
+  await ann.run(['answer', '--risk', 'No backup', '--severity', 'high', '--reason', 'Never restored', '--by', 'Cy']);
+  await ann.open();
+  const bo = await ann.join('Bo');
+  await choose(ann.page, 'risk', 'Dismissed', 'The host has one');
+  await choose(bo.page, 'risk', 'Fixed', 'We made one');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  return bo;
+}
+
+it('replaces with "Keep mine" only the answer that the page showed', async () => {
+  const bo = await contestedRisk();
+  await bo.page.getByRole('button', { name: 'Keep mine' }).click();
+  await bo.run(['answer', 'no-backup', '--accept', 'Rare', '--expires', '2099-01-31', '--by', 'Di']);
+  expect((await bo.run(await bo.save())).code).toBe(1);
+  await bo.open();
+  expect(await bo.page.innerText('#conflicts')).toMatch(/Yours: Fixed · We made one\s+Recorded by Di on [\d-]+: Accepted · Rare/);
+});
+
+it('does not undo a second Reopen with the dismissal that was kept after the first', async () => {
+  const bo = await pageMeeting(browser, 'Bo');
+  const byAnn = (...flags: string[]) => bo.run(['answer', '--service', 'orders', 'no-timeout', ...flags]);
+  await byAnn('--dismiss', 'A proxy');
+  await bo.open();
+  await press(bo.page, 'dismissal', 'Edit');
+  await input(bo.page, 'dismissal', 'why').fill('The mesh');
+  const ann = await bo.join('Ann');
+  await choose(ann.page, 'dismissal', 'Reopen');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  await bo.page.getByRole('button', { name: 'Keep mine' }).click();
+  const kept = await bo.save();
+  expect((await bo.run(kept)).code).toBe(0);
+  await byAnn('--remove');
+  await bo.page.getByRole('button', { name: 'Close' }).click();
+  for (const file of [kept, await bo.save()]) expect([(await bo.run(file)).code, (await bo.review()).triage]).toEqual([1, undefined]);
+  await expectSettled(bo);
+});
+
+it('keeps a conflict while another answer to the same risk is recorded', async () => {
+  const bo = await contestedRisk();
+  await bo.run(['answer', 'no-backup', '--reopen']);
+  await bo.open();
+  await input(bo.page, 'assignment no-backup', 'owner').fill('ops');
+  expect((await bo.run(await bo.save())).code).toBe(0);
+  await bo.open();
+  expect([await bo.page.innerText('#conflicts'), await bo.status()]).toEqual([expect.stringContaining('We made one'), '']);
+});
+
+it.each([
+  [['--fixed'], 'Reopen and keep mine'],
+  [['--risk', 'No manual'], 'Keep mine'],
+])('keeps the correction of an added risk that someone else has since changed with %j', async (flags, label) => {
+  const ann = await pageMeeting(browser, 'Ann');
+  await ann.page.locator('[data-adds="3"]').click();
+  await input(ann.page, 'added', 'title').fill('No runbok');
+  await ann.run(await ann.save());
+  await ann.page.getByRole('button', { name: 'Close' }).click();
+  await ann.run(['answer', 'R1', ...flags, '--by', 'Bo']);
+  await input(ann.page, 'added', 'title').fill('No runbook');
+  expect((await ann.run(await ann.save())).code).toBe(1);
+  await ann.open();
+  expect(await ann.page.innerText('#conflicts')).toContain('Recorded by Bo');
+  await ann.page.getByRole('button', { name: label, exact: true }).click();
+  expect((await ann.run(await ann.save())).code).toBe(0);
+  expect((await ann.review()).reviewerRisks).toMatchObject([{ what: 'No runbook', number: 1 }]);
+  await expectSettled(ann);
+});
+
+it('says which owner "Keep mine" replaces', async () => {
+  const { ann, bo } = await twoPeople();
+  await input(ann.page, WORK, 'owner').fill('shipping');
+  await input(ann.page, WORK, 'due').fill('2099-01-31');
+  await input(bo.page, WORK, 'owner').fill('web');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  expect(await bo.page.innerText('#conflicts')).toContain('Keeping yours replaces the owner "shipping".');
+});
+
+it('forgets an answer that a later file recorded, though its chair has since replaced it from another browser', async () => {
+  const laptop = await pageMeeting(browser, 'Ann');
+  const desktop = await laptop.join('Ann');
+  await choose(laptop.page, 'rating G1', 'Met');
+  await laptop.save();
+  await laptop.page.getByRole('button', { name: 'Close' }).click();
+  await laptop.run(await laptop.save());
+  await choose(desktop.page, 'rating G1', 'Partly');
+  expect((await desktop.run(await desktop.save())).code).toBe(0);
+  await expectSettled(laptop);
+});
+
+it('keeps an unsaved Reopen on a page that was written without the answers', async () => {
+  const { page, home, run, open, status } = await pageMeeting(browser);
+  await run(['answer', '--service', 'orders', 'no-timeout', '--dismiss', 'A proxy']);
+  await open();
+  await choose(page, 'dismissal', 'Reopen');
+  await run(['review', '--service', 'orders', '--no-answers', '-o', path.join(home, 'page.html')]);
+  await page.reload();
+  await open();
+  expect(await status()).toBe('1 answer to save.');
+});
+
+// 0.19.0 has imported Ann's file and then Bo's, and this is what Bo's browser holds.
+it('tells apart the recorded, refused and unsaved answers that 0.19.0 left in the browser', async () => {
+  const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, 'stored/browser-0.19.0.json'), 'utf8')) as Record<string, string>;
+  const bo = await pageMeeting(browser, 'Bo', { moreCode: PLAIN_CALLS });
+  writeFileSync(path.join(bo.root, 'design-review.yml'), stored.record);
+  await bo.page.evaluate(`localStorage.setItem(localStorage.key(0), ${JSON.stringify(stored.storage)})`);
+  await bo.open();
+  expect([await bo.page.locator('#conflicts li').allInnerTexts(), await bo.status()]).toEqual([
+    [
+      expect.stringMatching(/Yours: Accepted · It is rare[^]+Recorded by Ann on [\d-]+: Dismissed · The host has one/),
+      expect.stringMatching(/Yours: Dismiss · A tunnel[^]+Recorded by Ann on [\d-]+: Dismissed · It is public/),
+    ],
+    '1 answer to save.',
+  ]);
+  for (const index of [1, 0]) await bo.page.getByRole('button', { name: 'Keep mine' }).nth(index).click();
+  expect((await bo.run(await bo.save())).code).toBe(0);
+  await expectSettled(bo);
+  const { closedRisks, triage, guidelines } = await bo.review();
+  expect([closedRisks[0].outcome.why, triage.find(({ id }) => id === 'plaintext').dismissed, guidelines[1].rating.rating]).toEqual([
+    'It is rare',
+    'A tunnel',
+    'partly',
+  ]);
+});
+
+it('shows every conflict, with no box to scroll', async () => {
   const { ann, bo } = await twoPeople();
   for (let number = 1; number <= 10; number++) {
     await choose(ann.page, `rating G${number}`, 'Met');
@@ -132,7 +265,6 @@ it('prints every conflict', async () => {
   }
   for (const person of [ann, bo]) await person.run(await person.save());
   await bo.open();
-  await bo.page.emulateMedia({ media: 'print' });
   const list = bo.page.locator('#conflicts ul');
   expect([
     await list.locator('li').count(),

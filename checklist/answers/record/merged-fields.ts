@@ -3,7 +3,7 @@ import type { EntryValues } from '../index.ts';
 import { hasOtherLocation } from './added-risks.ts';
 import { takesBack, type SavedAnswer } from './request.ts';
 import { SAID_KEYS } from './said.ts';
-import type { Mark, SaveHistory } from './save-history.ts';
+import { subjectOfField, type Mark, type SaveHistory } from './save-history.ts';
 import { hashOfText } from './seen.ts';
 
 /** The fields that two people can fill in apart. Every other key is part of the judgement, on which they must agree. */
@@ -49,10 +49,6 @@ export function marksOfFields({ answer, subject, said, history }: Encounter, isN
   });
 }
 
-function subjectOfField(subject: string, key: Field): string {
-  return hashOfText(`${subject} ${key}`);
-}
-
 /** Withdrawing an assignment takes back only the chair's own part of it. */
 function withOwnFieldsCleared(answer: SavedAnswer, isOwn: (key: Field) => boolean): SavedAnswer {
   const { withdrawn, ...rest } = answer;
@@ -73,7 +69,7 @@ function hasSameJudgement(answer: SavedAnswer, said: EntryValues): boolean {
 }
 
 /** Whether `values` have under this key what the page showed. False if its token does not say. */
-function isAsShown({ seen }: SavedAnswer, key: (typeof SAID_KEYS)[number], values: Pick<EntryValues, typeof key>): boolean {
+export function isAsShown({ seen }: SavedAnswer, key: (typeof SAID_KEYS)[number], values: Pick<EntryValues, typeof key>): boolean {
   const shown = seen.answers.every((one) => one === '') ? {} : seen.shown;
   return shown !== undefined && (shown[key] ?? '') === hashOfText(values[key]);
 }

@@ -2,29 +2,41 @@
 import type { Review } from '../../model/review.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { hash } from '../../citations/index.ts';
-import { formatPlace, type EntryValues } from '../index.ts';
+import type { EntryValues } from '../index.ts';
 import { hasOtherLocation, withLocation, type FileVersions } from './added-risks.ts';
 import type { Context } from './apply-request.ts';
+import { Authors } from './authored-parts.ts';
 import type { Plan } from './change-record.ts';
+import { conflictWords, type Conflict } from './conflicts.ts';
 import { isInForce } from './dismissed-lines.ts';
 import { contestOf } from './dismissed-work.ts';
 import { recordedIds, type Entry } from './entries.ts';
 import { withSignature, type Resigned } from './later-signature.ts';
 import { marksOfFields, merged, type Encounter } from './merged-fields.ts';
+import { isAssignment, isJudgement, obstacleTo } from './obstacles.ts';
 import { askedPlaces } from './page-places.ts';
 import { takesBack, type Request, type SavedAnswer } from './request.ts';
 import { peopleOf } from './risk-signature.ts';
-import { describe, SAID_KEYS } from './said.ts';
+import { SAID_KEYS } from './said.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
-import { reopensRisk, riskObstacle, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
-import { dismissesNewLine, splitDismissals, triageObstacle, triageRequest } from './saved-triage.ts';
-import { coveringRiskOf, hashOfAnswer, saidBy, storedAnswer, storedParts } from './seen.ts';
+import { reopensRisk, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
+import { dismissesNewLine, splitDismissals, triageRequest } from './saved-triage.ts';
+import { coveringRiskOf, hashOfAnswer, hashOfText, problemOf, saidBy, storedAnswer, storedParts } from './seen.ts';
 import { printedId } from '../../../src/base/short-id.ts';
 import { inTodaysCode } from './todays-code.ts';
+
+/** An answer that no record could take. */
+export interface BadAnswer {
+  readonly id: string;
+  readonly place?: string | undefined;
+  readonly said: string;
+  readonly fault: string;
+}
 
 /** The content of a file that the HTML page saved. */
 export interface SavedAnswers {
   readonly answers: readonly SavedAnswer[];
+  readonly bad: readonly BadAnswer[];
   readonly by: string | undefined;
   /** The file names nobody, so `by` is whoever imports it. */
   readonly isUnsigned: boolean;
@@ -33,15 +45,6 @@ export interface SavedAnswers {
   readonly formerly?: string | undefined;
   /** An ISO time. Without it, the chair's other files count as someone else's. */
   readonly saved: string | undefined;
-}
-
-export interface Conflict {
-  readonly id: string;
-  readonly place?: string;
-  readonly stored: string;
-  readonly saved: string;
-  /** How to record the saved answer after all. */
-  readonly advice: string;
 }
 
 export interface ImportPlan extends Plan {
@@ -68,6 +71,8 @@ interface Compared {
   readonly sharedWith: string | undefined;
   /** The answer as it can join what others have recorded since, if there is such a record and it does not contradict it. */
   readonly joined: SavedAnswer | undefined;
+  /** It replaces whatever others have recorded, through `--overwrite` or "Keep mine". */
+  readonly isForced: boolean;
   readonly encounter: Encounter;
 }
 
@@ -79,13 +84,12 @@ const SHORT_DIGITS = 8;
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
-  { answers: given, by, saved, isUnsigned, browser, formerly }: SavedAnswers,
+  { answers: given, bad, by, saved, isUnsigned, browser, formerly }: SavedAnswers,
   overwrite: readonly string[],
   entries: readonly Entry[],
   context: ImportContext,
 ): ImportPlan {
   const { review, serviceReview, citations, date } = context;
-  const forced = overwrite.map(shortened);
   const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, entries, context));
   const service = serviceReview?.service;
   const services = review.services.map(({ name }) => name);
@@ -102,6 +106,16 @@ export function planImport(
     dismissesNewLine(answer) && !isInForce(entryIn(all, answer)?.values ?? {}, citations)
       ? [undefined]
       : storedParts(answer.seen, all, review, citations);
+  /** "Keep mine" counts once, and only against what its page knew. */
+  const isKept = (answer: SavedAnswer, subject: string): boolean => {
+    const {
+      replaces,
+      ids: [id = ''],
+    } = answer;
+    if (replaces === undefined || history?.wasRecordedSince(subject, replaces.since)) return false;
+    const inTheWay = [entryIn(entries, answer), storedAnswer('triage', problemOf(id), entries, review)];
+    return inTheWay.every((entry) => entry === undefined || replaces.states.includes(hashOfAnswer(entry, entries)));
+  };
   const compared = inTodaysCode(answers, review, citations).map((answer, index): Compared => {
     const subject = subjectOf((answers[index] ?? answer).seen, service);
     const stored = storedIn(entries, answer);
@@ -109,23 +123,32 @@ export function planImport(
     const newer = stored.filter((entry, position) => hashOfAnswer(entry, entries) !== answer.seen.answers[position]);
     const [isOwn, sharedWith] = [history?.wrote(subject, state) === true, history?.sharedWith(subject, state)];
     const encounter = { answer, subject, history, said: stored[0] ? saidBy(stored[0], entries) : {} };
-    const meetsOthers = newer.length > 0 && (!isOwn || sharedWith !== undefined) && !forced.includes(idOf(answer));
+    const isForced = overwrite.map(shortened).includes(idOf(answer)) || isKept(answer, subject);
+    const meetsOthers = newer.length > 0 && (!isOwn || sharedWith !== undefined) && !isForced;
     const isOneEntry = stored.every((entry) => entry === stored[0]);
     const joined = meetsOthers && isOneEntry ? merged(encounter) : undefined;
-    return { answer: joined ?? answer, subject, entry: entryIn(entries, answer), stored, newer, isOwn, sharedWith, joined, encounter };
+    return {
+      answer: joined ?? answer,
+      subject,
+      entry: entryIn(entries, answer),
+      stored,
+      newer,
+      isOwn,
+      sharedWith,
+      joined,
+      isForced,
+      encounter,
+    };
   });
   // Whoever wrote the answer to a place also wrote its risk.
   const ownRisks = compared.flatMap(({ isOwn, stored }) => (isOwn ? (coveringRiskOf(stored[0], entries) ?? []) : []));
   const apart = compared
     .map((one) => (one.entry && ownRisks.includes(one.entry) ? { ...one, isOwn: true } : one))
-    .map((one) => {
-      const isForced = forced.includes(idOf(one.answer));
-      return { ...one, decision: decide(one, isForced ? undefined : history, { entries, open, isForced, context }) };
-    });
+    .map((one) => ({ ...one, decision: decide(one, one.isForced ? undefined : history, { entries, open, context }) }));
   const standing = apart.filter(({ decision, answer }) => decision === 'record' || (decision === 'unchanged' && !takesBack(answer)));
   const today = { entries, review: serviceReview ?? review, citations, history };
   const decided = apart.map((one) => {
-    const isFree = one.decision !== 'record' || forced.includes(idOf(one.answer));
+    const isFree = one.decision !== 'record' || one.isForced;
     const contest = isFree ? undefined : contestOf(one.answer, standing, today, forceOf(one.answer));
     return { ...one, decision: contest ?? one.decision };
   });
@@ -141,14 +164,16 @@ export function planImport(
       : [],
   );
   const byId = groupBy(decided, ({ answer }) => idOf(answer));
-  const markIn = (after: readonly Entry[], { answer, subject, isOwn, decision, joined }: (typeof decided)[number]): Mark => {
+  const markIn = (after: readonly Entry[], { answer, subject, stored, isOwn, decision, joined }: (typeof decided)[number]): Mark => {
     const state = stateOf(storedIn(after, answer), after);
     // What several people wrote is no longer one chair's to replace.
     if (decision === 'record' && joined) return { subject, result: 'agreed', state };
     if (decision === 'record' || (decision === 'unchanged' && isOwn)) return { subject, result: 'wrote', state };
-    return decision === 'unchanged' && !takesBack(answer)
-      ? { subject, result: 'agreed', state }
-      : (history?.markOf(subject) ?? { subject });
+    if (decision === 'unchanged' && !takesBack(answer)) return { subject, result: 'agreed', state };
+    const [id = ''] = answer.ids;
+    // What an earlier import of this file recorded stays recorded, whatever has become of it.
+    const earlier = history?.hasRefused(subject, id) ? undefined : history?.markOf(subject);
+    return earlier?.result ? earlier : { subject, refused: decision !== 'unchanged' && { id, kept: stateOf(stored, entries) } };
   };
   const isNews = ({ decision, subject }: (typeof decided)[number]): boolean =>
     decision === 'record' || (decision === 'unchanged' && history?.markOf(subject)?.result === undefined);
@@ -176,23 +201,26 @@ export function planImport(
     const former = typeof decision === 'string' && !takesBack(answer) ? history?.formerName(subject, stateOf(stored, entries)) : undefined;
     return former === undefined ? [] : { answer, former };
   });
+  const authors = new Authors(entries, service);
   return {
     signedAs: resigned.length > 0 ? by : undefined,
     requests: requestsFor(accepted, entries, context, isChairsAlone),
     unchanged: [...byId].flatMap(([id, parts]) => (parts.every(({ decision }) => decision === 'unchanged') ? id : [])),
-    conflicts: decided.flatMap(({ encounter: { answer }, entry, stored, decision }): Conflict | [] => {
-      if (typeof decision === 'string') return [];
-      const { kept = stored[0], advice } = decision;
-      const place = (answer.seen.cited ?? answer.seen.sites)?.[0];
-      const { by: author, on } = entry?.values ?? {};
-      const said = kept ? describe({ ...(author && { by: author }), ...(on && { on }), ...saidBy(kept, entries) }) : 'nothing';
-      return { id: idOf(answer), ...(place && { place: formatPlace(place) }), stored: said, saved: describe(answer), advice };
-    }),
+    conflicts: [
+      ...decided.flatMap(({ encounter: { answer }, subject, entry, stored, decision }): Conflict | [] => {
+        if (typeof decision === 'string') return [];
+        const { kept = stored[0], advice } = decision;
+        const writer = authors.writerOf(subject, stateOf(stored, entries));
+        return { id: idOf(answer), ...conflictWords(answer, { entry, kept, writer }, authors), advice };
+      }),
+      ...bad.map(({ id, place, said, fault }) => ({ id: shortened(id), ...(place && { place }), stored: '', saved: said, advice: fault })),
+    ],
     finish: (recorded) => {
       if (history === undefined || by === undefined) return recorded;
       const after = withSignature(recorded, resigned, by, entryIn);
       const marks = decided.flatMap((one) => [markIn(after, one), ...marksOfFields(one.encounter, isNews(one))]);
-      return history.withImport(after, marks, date);
+      const ofBad = bad.map(({ id }): Mark => ({ subject: hashOfText(`bad ${id}`), refused: { id, kept: '' } }));
+      return history.withImport(after, [...marks, ...ofBad], date);
     },
   };
 }
@@ -218,8 +246,8 @@ function joinedByGroup(requests: readonly Request[], { pageQuestions }: Review):
   });
 }
 
-export function hasAnswerTo({ answers }: SavedAnswers, id: string): boolean {
-  return answers.map(idOf).includes(shortened(id));
+export function hasAnswerTo({ answers, bad }: SavedAnswers, id: string): boolean {
+  return [...answers.map(idOf), ...bad.map((one) => shortened(one.id))].includes(shortened(id));
 }
 
 function idOf({ ids: [id = ''] }: SavedAnswer): string {
@@ -239,12 +267,11 @@ interface Today {
   readonly entries: readonly Entry[];
   /** The ids of the open places and of the stale dismissals. */
   readonly open: ReadonlySet<string>;
-  readonly isForced: boolean;
   readonly context: ImportContext;
 }
 
-function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, isForced, context }: Today): Decision {
-  const { answer, subject, stored, newer, isOwn, sharedWith, joined } = compared;
+function decide(compared: Compared, history: SaveHistory | undefined, { entries, open, context }: Today): Decision {
+  const { answer, subject, stored, newer, isOwn, sharedWith, joined, isForced } = compared;
   const differs = (entry: Entry | undefined): boolean => !agrees(answer, entry && saidBy(entry, entries), context.date);
   // A withdrawal takes back only what the chair saved, which may never have been recorded.
   const mayBeTheirs = newer.some((entry) => entry !== undefined && (entry.values.by ?? compared.entry?.values.by) === answer.by);
@@ -254,7 +281,7 @@ function decide(compared: Compared, history: SaveHistory | undefined, { entries,
   const renews = !takesBack(answer) && (answer.verdict !== undefined || wasOpen) && newer.length === 0;
   const isRepeated = history?.isSuperseded(subject) === true || history?.markOf(subject)?.result !== undefined;
   if (!stored.some(differs) && (!renews || isRepeated)) return 'unchanged';
-  const obstacle = obstacleTo(answer, compared.entry, context);
+  const obstacle = obstacleTo(answer, compared.entry, { ...context, review: context.serviceReview ?? context.review });
   if (obstacle !== undefined) return { advice: obstacle };
   const force = forceOf(answer);
   if (history?.isSuperseded(subject)) return { advice: `A file that you saved later replaces this answer. To bring it back, ${force}` };
@@ -265,27 +292,6 @@ function decide(compared: Compared, history: SaveHistory | undefined, { entries,
   if (!isContested || isForced || joined || (isOwn && sharedWith === undefined)) return 'record';
   const cause = isOwn ? `${sharedWith ?? ''} gave that answer too` : 'It was answered after the page was made';
   return { kept: theirs, advice: `${cause}. To replace that answer, ${force}` };
-}
-
-function isAssignment({ seen: { section, cited, sites } }: SavedAnswer): boolean {
-  return !cited && !sites && !isJudgement(section);
-}
-
-function isJudgement(section: Entry['section']): boolean {
-  return section === 'guidelines' || section === 'conclusion';
-}
-
-/** Why an answer has nowhere to go, or would delete a text for which the page has no box. */
-function obstacleTo(
-  answer: SavedAnswer,
-  entry: Entry | undefined,
-  { review, serviceReview, citations, date }: ImportContext,
-): string | undefined {
-  const { holds, gaps, next } = entry?.values ?? {};
-  if (takesBack(answer) && (holds ?? gaps ?? next) !== undefined)
-    return `The rating has a reviewer's texts. To delete them with it, use \`fallacies answer ${idOf(answer)} --remove\`.`;
-  if (answer.seen.section === 'triage') return triageObstacle(answer, entry?.values ?? {}, serviceReview ?? review, citations);
-  return isAssignment(answer) ? riskObstacle(answer, entry, date) : undefined;
 }
 
 function requestsFor(

@@ -41,6 +41,8 @@ export interface SavedAnswer extends Request {
   readonly withdrawn?: boolean;
   /** Of a risk that the chair added, as typed. */
   readonly location?: string;
+  /** After "Keep mine": `hashOfAnswer` of each entry on its subject that it may replace, and the time of the first file that said so. */
+  readonly replaces?: { readonly states: readonly string[]; readonly since: string };
 }
 
 export function takesBack({ withdrawn, remove }: SavedAnswer): boolean {
@@ -90,7 +92,21 @@ export function isWholeDraft(request: Request): boolean {
 export function changedKeys(request: Request): readonly string[] {
   return Object.keys(request).filter(
     (key) =>
-      !['ids', 'target', 'section', 'shown', 'seen', 'covers', 'corrects', 'notes', 'confirm', 'remove', 'by', 'proposed'].includes(key),
+      ![
+        'ids',
+        'target',
+        'section',
+        'shown',
+        'seen',
+        'covers',
+        'corrects',
+        'replaces',
+        'notes',
+        'confirm',
+        'remove',
+        'by',
+        'proposed',
+      ].includes(key),
   );
 }
 

@@ -1,5 +1,5 @@
 /** What an entry says, in words for the person whose answer meets it. */
-import type { EntryValues } from '../index.ts';
+import type { EntryValues, Section } from '../index.ts';
 
 export const SAID_KEYS = [
   'dismissed',
@@ -19,9 +19,14 @@ export const SAID_KEYS = [
 /** With those for which the page has no box. */
 const PRINTED_KEYS = [...SAID_KEYS, 'text', 'holds', 'gaps', 'next', 'decided', 'ticket'] as const;
 
-export function describe(said: Omit<EntryValues, 'places' | 'also'>): string {
-  const labels: Readonly<Record<string, string>> = { dismissed: 'fine', title: 'risk', verdict: 'outcome' };
+export function describe(said: Omit<EntryValues, 'places' | 'also'>, section?: Section): string {
+  const labels: Readonly<Record<string, string>> = {
+    title: 'risk',
+    verdict: 'outcome',
+    ...(section !== 'triage' && { dismissed: 'fine' }),
+  };
   const parts = PRINTED_KEYS.flatMap((key) => (said[key] ? `${labels[key] ?? key} "${said[key]}"` : []));
+  if (section === 'triage' && said.risk) parts.unshift(`covered by ${said.risk}`);
   if ('reopen' in said) parts.unshift('reopened');
   return [parts.join(', ') || 'no answer', said.by && `by ${said.by}`, said.on && `on ${said.on}`].filter(Boolean).join(', ');
 }

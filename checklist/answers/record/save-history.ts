@@ -1,14 +1,16 @@
 /**
  * The section `imports`, which tells a chair's saved files from each other and from other people's answers.
  * Each import has a mark for every subject of its file: the subject's hash, then `+` and the hash of the entry that it wrote,
- * `=` and that of an entry that already agreed, or nothing if it was not recorded.
+ * or `=` and that of an entry that already agreed. A refusal has `!`, the hash of the entry that stayed, `:` and the answer's id in base64url.
+ * `!` alone stands for a withdrawal that found nothing to withdraw. Up to 0.19.0, both of those had only the subject.
  */
 import { groupBy } from '../../../src/base/group-by.ts';
 import { hash } from '../../citations/index.ts';
+import type { Receipt, Signature } from '../../model/page-record.ts';
 import { contentOf, idFor } from '../index.ts';
 import { entryOf, type Entry } from './entries.ts';
 import { belongsToScope } from './scope.ts';
-import { coveringRiskOf, type Seen } from './seen.ts';
+import { coveringRiskOf, hashOfText, type Seen } from './seen.ts';
 
 /** Who saved a file, when, and from the page of which service. */
 export interface Save {
@@ -27,7 +29,12 @@ export interface Mark {
   readonly subject: string;
   readonly result?: 'wrote' | 'agreed' | undefined;
   readonly state?: string | undefined;
+  /** Without a result: the answer that was refused, or false if none was. */
+  readonly refused?: { readonly id: string; readonly kept: string } | false;
 }
+
+/** Who left a subject in this state, if a saved file did. */
+export type WriterFinder = (subject: string, state: string) => Signature | undefined;
 
 type Origin = Omit<Save, 'service'>;
 
@@ -44,6 +51,10 @@ const SIGNS = { wrote: '+', agreed: '=' } as const;
 export function subjectOf({ section, ids: [id], part, sites }: Seen, service: string | undefined): string {
   const dismissed = part === 'lines' ? sites?.map(({ path, line }) => [path, line]) : sites && [part];
   return hash([section, idFor(id, belongsToScope({ section, id }) ? service : undefined), ...(dismissed ?? [])], DIGITS);
+}
+
+export function subjectOfField(subject: string, key: string): string {
+  return hashOfText(`${subject} ${key}`);
 }
 
 /** Changes with what these entries and their risks say, and not with their code, ids or layout. */
@@ -89,6 +100,16 @@ export class SaveHistory {
     return this.#own(subject).find(({ saved }) => saved === this.#save.saved);
   }
 
+  /** Whether an earlier import of this file left out the answer with this id. */
+  hasRefused(subject: string, id: string): boolean {
+    return this.#own(subject).some(({ saved, refused }) => saved === this.#save.saved && refused && refused.id === id);
+  }
+
+  /** Whether the record took its answer from a file that the chair saved at this time or later. */
+  wasRecordedSince(subject: string, time: string): boolean {
+    return this.#own(subject).some(({ saved, result }) => saved >= time && result !== undefined);
+  }
+
   /** Whether any of the chair's files answered it. */
   hasAnswered(subject: string): boolean {
     return this.#own(subject).length > 0;
@@ -123,14 +144,16 @@ export class SaveHistory {
   withImport(entries: readonly Entry[], marks: readonly Mark[], date: string): readonly Entry[] {
     const { by, saved, browser } = this.#save;
     const id = idOf(this.#save);
-    const answered = marks.map(({ subject, result, state }) => subject + (result ? SIGNS[result] + (state ?? '') : '')).join(' ');
+    const answered = marks.map(textOf).join(' ');
     const earlier = entries.find((entry) => entry.section === 'imports' && entry.id === id);
     if (marks.length === 0 || earlier?.values.answered === answered) return entries;
     const all = [...entries.filter((entry) => entry !== earlier), entryOf('imports', id, { saved, by, browser, on: date, answered })];
     const own = importsIn(all, this.#services).filter((one) => isSamePerson(one, this.#save));
     const needless = own.filter((one) => {
       const replaces = (other: Import): boolean => other.saved > one.saved && (other.entry.id === id || isSamePerson(one, other));
-      const later = own.filter(replaces).flatMap((other) => other.marks);
+      // Each browser needs its own receipt.
+      const isFromThere = ({ browser: other }: Import): boolean => one.browser === undefined || one.browser === other;
+      const later = own.filter((other) => replaces(other) && isFromThere(other)).flatMap((other) => other.marks);
       return one.marks.every(({ subject, result }) => later.some((mark) => mark.subject === subject && (mark.result ?? !result)));
     });
     return all.filter((entry) => !needless.some((one) => one.entry === entry));
@@ -141,14 +164,29 @@ export class SaveHistory {
   }
 }
 
-/** The time of the last file that was imported from the page of this service: by its browser, and by its name or '' if it has no browser. */
-export function lastImports(entries: readonly Entry[], service: string | undefined): Readonly<Record<string, string>> {
-  const times = importsIn(entries, [service])
+export function writersIn(entries: readonly Entry[], service: string | undefined): WriterFinder {
+  const writers = new Map(
+    importsIn(entries, [service])
+      .toSorted((a, b) => Number(a.saved > b.saved) - Number(a.saved < b.saved))
+      .flatMap(({ by, entry, marks }) =>
+        marks.flatMap(({ subject, result, state = '' }) =>
+          result === 'wrote' ? [[`${subject} ${state}`, { by, on: entry.values.on }] as const] : [],
+        ),
+      ),
+  );
+  return (subject, state) => writers.get(`${subject} ${state}`);
+}
+
+/** The files that were imported from the page of this service. */
+export function receiptsIn(entries: readonly Entry[], service: string | undefined): readonly Receipt[] {
+  const writerOf = writersIn(entries, service);
+  return importsIn(entries, [service])
     .filter((one) => one.entry.id === idOf({ ...one, service }))
-    .flatMap(({ by, saved, browser, isUnsigned }) =>
-      (isUnsigned ? [browser ?? ''] : [by, browser ?? by]).map((key) => [saved, key] as const),
-    );
-  return Object.fromEntries(times.sort().map(([saved, key]) => [key, saved]));
+    .map(({ by, saved, browser, isUnsigned, marks }) => {
+      const isExplained = marks.every(({ result, refused }) => (result ?? refused) !== undefined);
+      const refusals = marks.flatMap(({ subject, refused }) => (refused ? { id: refused.id, ...writerOf(subject, refused.kept) } : []));
+      return { from: isUnsigned ? [browser ?? ''] : [by, browser ?? by], saved, refused: isExplained ? refusals : undefined };
+    });
 }
 
 function idOf({ by, saved, service, isUnsigned, browser }: Save): string {
@@ -166,9 +204,18 @@ function importsIn(entries: readonly Entry[], services: readonly (string | undef
     });
 }
 
+function textOf({ subject, result, state = '', refused }: Mark): string {
+  if (result !== undefined) return subject + SIGNS[result] + state;
+  if (refused === undefined) return subject;
+  return refused ? `${subject}!${refused.kept}:${Buffer.from(refused.id).toString('base64url')}` : `${subject}!`;
+}
+
 function marksIn(answered: string): readonly Mark[] {
-  return answered.split(/\s+/).map((text) => {
-    const [subject = '', sign, state] = text.split(/([+=])/);
-    return sign === undefined ? { subject } : { subject, result: sign === SIGNS.wrote ? 'wrote' : 'agreed', state };
+  return answered.split(/\s+/).map((text): Mark => {
+    const [subject = '', sign, state = ''] = text.split(/([+=!])(.*)/);
+    if (sign === undefined) return { subject };
+    if (sign !== '!') return { subject, result: sign === SIGNS.wrote ? 'wrote' : 'agreed', state };
+    const [kept = '', id] = state.split(':');
+    return { subject, refused: id !== undefined && { id: Buffer.from(id, 'base64url').toString(), kept } };
   });
 }

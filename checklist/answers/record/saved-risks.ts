@@ -1,6 +1,8 @@
 /** The risks that a chair raises, corrects, closes or withdraws on the page, at a place or on their own. */
 import { guidelineOfAddedRisk } from '../../judge/entries/item-of-place.ts';
 import { namesFingerprint } from '../../../src/base/short-id.ts';
+import { faultOf } from '../../model/answer-fault.ts';
+import { WITHDRAWN } from '../../model/page-record.ts';
 import type { Review } from '../../model/review.ts';
 import { unusedId, type EntryValues } from '../index.ts';
 import { ADDED, hasOtherLocation } from './added-risks.ts';
@@ -18,25 +20,25 @@ export interface Accepted {
   readonly isKnown: boolean;
 }
 
-const WITHDRAWN = 'Withdrawn in the review meeting.';
-
 /** On a recorded risk, `withdrawn` takes back only the owner and the due date. */
 export function withdrawsRisk({ seen, remove, withdrawn }: SavedAnswer): boolean {
   return seen.section === 'risks' && (remove === true || (withdrawn === true && seen.part === 'added'));
 }
 
-/** The page corrects only open risks, so a correction without an outcome also says that the risk is open. */
-export function reopensRisk({ seen, title, outcome, reopen }: SavedAnswer, stored: EntryValues, date: string): boolean {
+/**
+ * The page corrects only open risks, so a correction without an outcome also says that the risk is open.
+ * Each file repeats the risks that its page added, so one of those says that only after "Keep mine".
+ */
+export function reopensRisk({ seen, title, outcome, reopen, replaces }: SavedAnswer, stored: EntryValues, date: string): boolean {
   if (outcome !== undefined || !isClosed(stored, date)) return false;
-  return reopen === true || stored.why === WITHDRAWN || (title !== undefined && seen.part !== 'added');
+  return reopen === true || stored.why === WITHDRAWN || (title !== undefined && (seen.part !== 'added' || replaces !== undefined));
 }
 
 export function riskObstacle(answer: SavedAnswer, entry: Entry | undefined, date: string): string | undefined {
-  if (answer.expires !== undefined && answer.expires < date)
-    return `The acceptance ended on ${answer.expires}. Give a later date, and save again.`;
-  if (entry === undefined)
-    return answer.seen.part === 'added' ? undefined : 'The risk was removed. Record it again to assign or correct it.';
-  return answer.seen.part === 'added' && hasConfirmedOutcome(entry.values)
+  const fault = faultOf({ judgement: answer.outcome, why: answer.why, expires: answer.expires }, date);
+  if (fault !== undefined) return fault.message;
+  if (entry === undefined) return answer.seen.part === 'added' ? undefined : 'The risk was removed. Your next page offers to add it again.';
+  return answer.seen.part === 'added' && answer.replaces === undefined && hasConfirmedOutcome(entry.values)
     ? `The risk ${describeClosed(entry.values)}. To change it, first use \`fallacies answer ${entry.id} --reopen\`.`
     : undefined;
 }
@@ -123,7 +125,9 @@ export function riskRequests(
     const { places = [], reopen, ...rest } = request;
     const moved = hasOtherLocation(answer, entry.values) && { places, confirm: true };
     const reopens = reopen ? isClosed(entry.values, date) : reopensRisk(answer, entry.values, date);
-    return [{ ...rest, ...moved, ...(reopens && { reopen: true }) }];
+    // With a reason, it would be a new risk in the place of the closed one.
+    const { reason, ...correction } = rest;
+    return [reopens ? { ...correction, ...moved, reopen: true } : { ...correction, ...(reason && { reason }), ...moved }];
   });
   return [...closedAnswers(accepted, entries, review), ...requests];
 }

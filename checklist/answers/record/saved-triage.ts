@@ -46,7 +46,7 @@ export function triageObstacle(answer: SavedAnswer, stored: EntryValues, review:
     return proposed && (dismissed ?? risk) !== undefined ? 'It has a draft. --confirm or --remove that, then import again.' : undefined;
   if (takesBack(answer)) return undefined;
   const removal = `\`fallacies answer ${printedId(ids[0])} --remove\``;
-  if (risk !== undefined && !proposed) return `The risk ${risk} covers it. To dismiss it instead, use ${removal}, then import again.`;
+  if (risk !== undefined && !proposed) return `The risk ${risk} covers it. To dismiss it instead, first use ${removal}.`;
   const again = 'Write the page again, and dismiss it there.';
   // An entry that cites nothing covers every place.
   const coversAll = dismissed !== undefined && !proposed && places === undefined;

@@ -3,7 +3,6 @@ import { guidelineOfAddedRisk } from '../../judge/entries/item-of-place.ts';
 import type { Review } from '../../model/review.ts';
 import { ENTRY_KEYS, storedEntries } from '../index.ts';
 import { inScope } from './scope.ts';
-import { lastImports } from './save-history.ts';
 import { SEEN_PARTS, seenIn, type Seen } from './seen.ts';
 import type { Entry } from './entries.ts';
 import { hash, openCitations, type Citations } from '../../citations/index.ts';
@@ -51,12 +50,8 @@ export function seenTokens(review: Review, root: string, citations: Citations = 
   };
 }
 
-/** The time of each browser's and each chair's last file that was imported from such a page. */
-export function importTimes(review: Review, root: string): Readonly<Record<string, string>> {
-  return lastImports(entriesOf(review, root), review.service);
-}
-
-function entriesOf({ answers, service }: Review, root: string): readonly Entry[] {
+/** The entries as the page's meeting sees them. */
+export function entriesOf({ answers, service }: Review, root: string): readonly Entry[] {
   return inScope(storedEntries((answers && readAnswers(root)) ?? { items: [] }), service);
 }
 

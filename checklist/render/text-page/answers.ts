@@ -1,5 +1,5 @@
 /** The answers from `design-review.yml`. */
-import type { Review, ReviewedAnswer } from '../../model/review.ts';
+import type { Review, ReviewedAnswer, ReviewedTriage } from '../../model/review.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { assignmentLine, authorOf } from '../assignment.ts';
 import type { Markup, Row, Section } from '../markup.ts';
@@ -8,20 +8,36 @@ import { citedPlace, prose } from '../prose.ts';
 import { marksOf } from '../../../src/report/risk-state.ts';
 
 /** Tells a reader of the page that not every verdict comes from evidence. */
-export function answerNotes({ answers = [], hotspotAnswers = [], triage = [], changes }: Review): readonly string[] {
+export function answerNotes(review: Review): readonly string[] {
+  const { answers = [], hotspotAnswers = [], triage = [], changes } = review;
   const applied = answers.filter(({ status }) => status === 'applied').length;
   const ownTriage = triage.filter(({ status }) => status !== 'out-of-scope');
   const entries = [...answers, ...hotspotAnswers, ...ownTriage.map((entry) => ({ ...entry, stale: entry.status === 'stale' }))];
   const drafts = entries.filter(({ proposed }) => proposed).length;
   // A hotspot that a risk covers is rechecked as that risk, and a comparison has its own count.
   const outdated = changes?.reviewers ? 0 : entries.filter((entry) => entry.stale && !('risk' in entry && 'answer' in entry)).length;
-  const otherProblems = entries.filter(({ problem, proposed, stale }) => problem !== undefined && !proposed && !stale).length;
+  const attention = attentionNote(review);
   return [
     applied > 0 && `${count(applied, 'item rests', 'items rest')} on answers in design-review.yml.`,
     drafts > 0 && `${count(drafts, 'proposed answer awaits', 'proposed answers await')} confirmation.`,
     outdated > 0 && `Recheck ${count(outdated, 'answer')} whose code has changed.`,
-    otherProblems > 0 && `${count(otherProblems, 'answer needs', 'answers need')} attention.`,
+    ...(attention ? [attention.text] : []),
   ].filter((sentence) => sentence !== false);
+}
+
+/** Counts the entries with a fault other than being a draft or stale. `triage` is the first of them, unless an answer comes before it. */
+export function attentionNote({
+  answers = [],
+  hotspotAnswers = [],
+  triage = [],
+}: Review): { text: string; triage?: ReviewedTriage } | undefined {
+  const ofAnswers = [...answers, ...hotspotAnswers].filter(({ problem, proposed, stale }) => problem !== undefined && !proposed && !stale);
+  const ofTriage = triage.filter(
+    ({ problem, proposed, status }) => problem !== undefined && !proposed && !['stale', 'out-of-scope'].includes(status),
+  );
+  const total = ofAnswers.length + ofTriage.length;
+  const [first] = ofAnswers.length > 0 ? [] : ofTriage;
+  return total === 0 ? undefined : { text: `${count(total, 'answer needs', 'answers need')} attention.`, ...(first && { triage: first }) };
 }
 
 /** Every answer, applied or not. */

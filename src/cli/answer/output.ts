@@ -180,7 +180,7 @@ export function skippedLines({ unchanged: { length }, conflicts, requests, signe
     ...(signedAs === undefined ? [] : [`The answers from your earlier file are now signed by ${signedAs}.`]),
     ...conflicts.flatMap(({ id, place, stored, saved, advice }) => [
       `Not recorded: ${id}${place ? ` at ${place}` : ''}`,
-      `  kept:  ${stored}`,
+      ...(stored === '' ? [] : [`  kept:  ${stored}`]),
       `  yours: ${saved}`,
       `  ${advice}`,
     ]),

@@ -30,6 +30,7 @@ import {
 } from './output.ts';
 import { parseJson, requestsFromJson, toRequest } from './parse-request.ts';
 import { readImport } from './read-import.ts';
+import { recordPage } from './record-page.ts';
 import { Recorder, type Outcome } from './recorder.ts';
 import { readSavedPage, type SavedPage } from './saved-page.ts';
 import { warnOfUnionMerge } from './union-merge.ts';
@@ -237,9 +238,8 @@ async function recordBatch(recorder: Recorder, { json, page }: Batch, options: A
   const review = await recorder.repositoryReview();
   const service = await narrowToPage(recorder, page, options);
   const versionsOf = fileVersions(page.code, await recorder.review(), recorder.code.root, io);
-  let plan: ImportPlan | undefined;
-  const outcomes = await recorder.recordPlanned(
-    (entries, context) => (plan = planImport(page, overwrite, entries, { ...context, review, versionsOf })),
+  const { outcomes, plan } = await recordPage(recorder, page, (saved, entries, context) =>
+    planImport(saved, overwrite, entries, { ...context, review, versionsOf }),
   );
   const hasServices = review.services.filter(({ analysed }) => analysed).length > 1;
   if (!page.hasScope && service === undefined && hasServices && outcomes.some(({ section, name }) => belongsToScope({ section, id: name })))

@@ -1,9 +1,11 @@
 /** Reads the file that "Save answers" downloads from the HTML page. */
-import { isSaveTime } from '../../../checklist/answers/index.ts';
+import { faultOf } from '../../../checklist/index.ts';
+import { formatPlace, isSaveTime } from '../../../checklist/answers/index.ts';
 import {
   changedKeys,
-  mapEntries,
+  describe,
   readToken,
+  type BadAnswer,
   type Request,
   type SavedAnswer,
   type SavedAnswers,
@@ -30,6 +32,7 @@ interface SavedEntry {
   readonly cleared?: readonly string[];
   readonly listed?: string;
   readonly location?: string;
+  readonly replaces?: SavedAnswer['replaces'];
 }
 
 interface Content {
@@ -57,6 +60,7 @@ const ENTRY: Schema = {
     cleared: { type: 'array', items: { enum: ['why', 'owner', 'due', 'location'] } },
     location: TEXT,
     listed: TEXT,
+    replaces: { type: 'object', required: ['states', 'since'], properties: { states: { type: 'array', items: TEXT }, since: TEXT } },
   },
 };
 const CONTENT: Schema = {
@@ -91,9 +95,18 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
   const chair = (isUnsigned ? author() : named)?.normalize().trim();
   if (!chair && saved !== undefined && entries.length > 0)
     throw new InputError('the saved answers name no chair, and git has no user.name; nothing was recorded. Add --by NAME');
-  const answers = mapEntries(entries, (entry) => {
-    if (entries.filter(({ id }) => id === entry.id).length > 1) throw new InputError(`${entry.id} is answered twice; keep one`);
-    return answerOf(entry, chair);
+  // A name that cannot be recorded is a fault of the whole file.
+  toRequest({ by: chair });
+  const read = entries.map(({ seen: token, ...entry }) => {
+    const seen = readToken(entry.id, token);
+    try {
+      if (entries.filter(({ id }) => id === entry.id).length > 1) throw new InputError(`${entry.id} is answered twice; keep one`);
+      if (seen === undefined) throw new InputError(`the 'seen' of ${entry.id} is damaged; save the answers from the page again`);
+      return answerOf(entry, seen, chair);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      return badAnswer(entry.id, { ...textsOf(entry), by: chair ?? '' }, seen, error.message);
+    }
   });
   const { repository, service, ...code } = page;
   return {
@@ -106,8 +119,18 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
     browser,
     formerly: formerly?.normalize().trim(),
     saved: saved ?? timeInName(fileName),
-    answers,
+    answers: read.filter((one) => 'seen' in one),
+    bad: read.filter((one) => 'fault' in one),
   };
+}
+
+export function badAnswer(id: string, said: Parameters<typeof describe>[0], seen: Seen | undefined, fault: string): BadAnswer {
+  const [place] = seen?.cited ?? seen?.sites ?? [];
+  return { id, place: place && formatPlace(place), said: describe(said, seen?.section), fault };
+}
+
+function textsOf(entry: object): Readonly<Partial<Record<string, string>>> {
+  return Object.fromEntries(Object.entries(entry).filter(([, value]) => typeof value === 'string' && value.trim() !== ''));
 }
 
 /** 0.9.0 put the time only there. */
@@ -116,12 +139,10 @@ function timeInName(fileName: string): string | undefined {
   return stamp?.replace(/(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-(\d{3})/, '$1-$2-$3T$4:$5:$6.$7Z');
 }
 
-function answerOf(
-  { seen: token, withdrawn = false, cleared = [], listed, location = '', ...entry }: SavedEntry,
-  by: string | undefined,
-): SavedAnswer {
-  const seen = readToken(entry.id, token);
-  if (seen === undefined) throw new InputError(`the 'seen' of ${entry.id} is damaged; save the answers from the page again`);
+function answerOf(saved: Omit<SavedEntry, 'seen'>, seen: Seen, by: string | undefined): SavedAnswer {
+  const { withdrawn = false, cleared = [], listed, location = '', replaces, ...entry } = saved;
+  const fault = withdrawn || 'remove' in entry ? undefined : faultOf(asGiven(saved, seen));
+  if (fault !== undefined) throw new InputError(fault.message);
   const filled = Object.entries(entry).filter(([, value]) => typeof value !== 'string' || value.trim() !== '');
   const request: Request = {
     ...Object.fromEntries(cleared.filter((key) => key !== 'location').map((key) => [key, ''])),
@@ -132,13 +153,17 @@ function answerOf(
     throw new InputError(`the saved answer to ${entry.id} takes only ${keys.join(', ')}`);
   if (withdrawn || request.remove) {
     if (given.length > 0) throw new InputError(`the saved answer to ${entry.id} is withdrawn, so it takes no ${given.join(', ')}`);
-    return { ...request, seen, ...(withdrawn && { withdrawn }) };
+    return { ...request, seen, ...(replaces && { replaces }), ...(withdrawn && { withdrawn }) };
   }
-  if (seen.cited && (request.dismissed ?? request.title) === undefined)
-    throw new InputError(`the hotspot ${entry.id} needs a reason in 'dismissed', or a risk's 'title'`);
-  if (seen.part === 'added' && request.title === undefined) throw new InputError(`the risk ${entry.id} needs a 'title'`);
   if (given.length === 0) throw new InputError(`the saved answer to ${entry.id} needs one of ${keys.join(', ')}`);
-  return { ...request, seen, location: location.trim(), ...(request.verdict && listed && { listed }) };
+  return { ...request, seen, ...(replaces && { replaces }), location: location.trim(), ...(request.verdict && listed && { listed }) };
+}
+
+/** The entry as its author saw it on the page. A hotspot without a risk's title was found fine. */
+function asGiven(entry: object, { cited, sites, part }: Seen): Parameters<typeof faultOf>[0] {
+  const { dismiss, dismissed = dismiss, outcome, why = dismissed, ...texts } = textsOf(entry);
+  const judgement = sites ? 'dismiss' : cited && texts.title === undefined ? 'fine' : outcome;
+  return { ...(part === 'added' && { title: '' }), ...texts, judgement, why };
 }
 
 function keysFor({ section, cited, sites, part }: Seen, { title, outcome }: Request): readonly string[] {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
-import { listedOn, type Review } from '../../../checklist/index.ts';
+import { listedOn, verdictBases, type Review } from '../../../checklist/index.ts';
 import { citedHost } from '../../../checklist/citations/cited-host.ts';
-import { importTimes, seenTokens } from '../../../checklist/answers/record/index.ts';
+import { pageRecord, seenTokens } from '../../../checklist/answers/record/index.ts';
 import { walk } from '../../discover/index.ts';
 import { toHtml, toMarkdown, toMarkdownChecklist, toSummary } from '../../../checklist/render/index.ts';
 import { toJson } from '../../report/index.ts';
@@ -42,7 +42,8 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
       const form = {
         identity: identityOf(review, root),
         seen: seenTokens(review, root, citations),
-        imported: importTimes(review, root),
+        record: pageRecord(review, root, citations),
+        bases: verdictBases(review),
         listed: listedOn(review),
       };
       const sources = { lines: shownLines(root, options), isRedacted: redact, rulePage, form };

@@ -1,8 +1,10 @@
 /** Keeps the bar, the counts and the verdicts in step with the states that the form sets. */
-import { guidelineVerdict, VERDICTS } from '../../../model/guideline-verdict.ts';
+import { groundsOf, guidelineVerdict, VERDICTS, weightOf, type Matter, type VerdictBasis } from '../../../model/guideline-verdict.ts';
 import {
+  changeText,
   conflictsWith,
   conflictText,
+  faultsText,
   hotspotsText,
   leftOutText,
   meterText,
@@ -16,7 +18,10 @@ import {
   type Tally,
 } from '../layout/tally.ts';
 import { all } from './dom.ts';
+import { data } from './form/page-data.ts';
+import { editedState } from './form/states.ts';
 import { SEVERITIES } from './form/values.ts';
+import { mattersAfterAnswers } from './open-matters.ts';
 
 const places = all('.place');
 const problems = all('.problem');
@@ -46,51 +51,44 @@ function tallyOf(actions: readonly HTMLElement[], asked: readonly Chapter[], dis
   return { problems: severities('problem'), risks: severities('risk'), questions: questions.map(statesOf), dismissed };
 }
 
-/** A row that this page has added says only under which guideline it is. */
-function weightOf({ dataset }: HTMLElement, number: string): 'fault' | 'gap' | undefined {
-  const has = (list: string | undefined): boolean => list?.split(' ').includes(number) === true;
-  if (dataset.fails !== undefined) return has(dataset.fails) ? 'fault' : has(dataset.minor) ? 'gap' : undefined;
-  if (!has(dataset.guideline)) return undefined;
-  return dataset.kind === 'problem' && dataset.severity === 'low' ? 'gap' : 'fault';
+/** Each problem or risk once, with its worst place. */
+function faultsAmong(open: readonly Matter[]): readonly Matter[] {
+  const rank = ({ severity = '' }: Matter): number => SEVERITIES.indexOf(severity);
+  const worstFirst = open.filter((matter) => weightOf(matter) === 'fault').toSorted((a, b) => rank(a) - rank(b));
+  return worstFirst.filter((one) => one === worstFirst.find(({ kind, id }) => kind === one.kind && id === one.id));
+}
+
+/** Who stands for the rating. Undefined if it cannot be the verdict, as when a serious risk behind it is closed. */
+function raterOf({ number, links }: Chapter, { behindRating }: VerdictBasis): string | undefined {
+  if (links[0]?.dataset.edited !== undefined) return 'you';
+  const isOutdated = behindRating.some((id) => editedState(`risk ${id}`) === 'dismissed');
+  return isOutdated ? undefined : document.getElementById(`row-${number}`)?.dataset.ratedBy;
 }
 
 /** The recorded reason stays, after what the answers on this page have changed. */
-function showVerdict(chapter: Chapter, tally: Tally, actions: readonly HTMLElement[], conflicts: number): void {
-  const { number, links } = chapter;
-  const recorded = document.getElementById(`row-${number}`)?.dataset ?? {};
-  const weights = actions.map((action) => weightOf(action, number));
-  const grounds = {
-    hasFault: weights.includes('fault'),
-    hasGap: weights.includes('gap') || recorded.lacksSafeguard !== undefined,
-    hasWorkToJudge: openHotspots(tally) + tally.risks.length > 0,
-    isProven: recorded.verdict === 'holds',
-    hasSafeguard: recorded.hasSafeguard !== undefined,
-  };
-  const rating = ratingOf(chapter);
-  const by = links[0]?.dataset.edited === undefined ? recorded.ratedBy : 'you';
-  const label = guidelineVerdict(grounds, by === undefined ? undefined : rating);
-  const note = ratingNote(label, rating, by, conflicts);
-  const isChanged = VERDICTS[guidelineVerdict(grounds)].stored !== recorded.verdict || openText(tally) !== recorded.open;
-  show(`verdict-${number}`, label);
-  show(`rated-${number}`, note && `(${note})`);
-  show(`tally-${number}`, isChanged ? `With your answers: ${openText(tally)}.` : '');
-  for (const element of [...links, ...all(`#verdict-${number}`)]) element.dataset.tone = VERDICTS[label].tone;
-}
-
-function showChapter(chapter: Chapter, actions: readonly HTMLElement[]): void {
+function showChapter(chapter: Chapter, basis: VerdictBasis, actions: readonly HTMLElement[]): void {
   const { section, number, links } = chapter;
   const tally = tallyOf(
     actions.filter(({ dataset }) => dataset.guideline?.split(' ').includes(number)),
     [chapter],
     problems.filter((problem) => section.contains(problem) && problem.dataset.state === 'dismissed').length,
   );
-  const { state: rating = '', edited } = links[0]?.dataset ?? {};
+  const open = mattersAfterAnswers(basis, number, actions);
+  const recorded = basis.matters.filter(({ dismissedBy, coveredBy }) => (dismissedBy ?? coveredBy) === undefined);
+  const [faults, rating, by] = [faultsAmong(open), ratingOf(chapter), raterOf(chapter, basis)];
+  const hasOtherFaults = JSON.stringify(faults) !== JSON.stringify(faultsAmong(recorded));
+  const grounds = groundsOf(open, openHotspots(tally), basis.fixed);
+  const label = guidelineVerdict(grounds, by === undefined ? undefined : rating);
   // A recorded rating states its own conflict.
-  const isStated = rating !== '' && edited === undefined && section.dataset.contradicted !== undefined;
-  const faults = actions.filter((action) => weightOf(action, number) === 'fault');
-  const conflicts = isStated ? Number(section.dataset.contradicted) : conflictsWith(rating, tallyOf(faults, [], 0));
-  showVerdict(chapter, tally, actions, conflicts);
-  show(`conflict-${number}`, isStated ? '' : conflictText(conflicts));
+  const isStated = rating !== '' && links[0]?.dataset.edited === undefined && section.dataset.contradicted !== undefined && !hasOtherFaults;
+  const conflicts = isStated ? [] : conflictsWith(rating, faults);
+  const note = ratingNote(label, rating, by, isStated ? Number(section.dataset.contradicted) : conflicts.length);
+  const isChanged = hasOtherFaults || openText(tally) !== document.getElementById(`row-${number}`)?.dataset.open;
+  show(`verdict-${number}`, label);
+  show(`rated-${number}`, note && `(${note})`);
+  show(`tally-${number}`, isChanged ? changeText(tally, faultsText(faults, Number(number))) : '');
+  show(`conflict-${number}`, conflictText(conflicts, Number(number)));
+  for (const element of [...links, ...all(`#verdict-${number}`)]) element.dataset.tone = VERDICTS[label].tone;
 }
 
 function showLeftOut(): void {
@@ -106,7 +104,7 @@ export function showProgress(): void {
   const total = tallyOf(actions, chapters, 0);
   show('open-work', workText(total));
   for (const severity of SEVERITIES) show(`open-${severity}`, severityText(severity, total));
-  for (const chapter of chapters) showChapter(chapter, actions);
+  for (const [index, chapter] of chapters.entries()) if (data.bases[index]) showChapter(chapter, data.bases[index], actions);
   const ratings = chapters.map(ratingOf);
   show('rated', ratedText(ratings));
   show('meter', meterText(ratings));

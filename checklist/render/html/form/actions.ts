@@ -15,9 +15,6 @@ interface Row extends Pick<Action, 'id' | 'what' | 'at' | 'severity' | 'owner' |
   readonly title: Child;
   readonly remark?: Child;
   readonly guidelines?: readonly number[];
-  readonly fails?: readonly number[];
-  /** The guidelines in which it is only a gap. */
-  readonly minor?: readonly number[];
   /** The key of the field that can dismiss or correct it. */
   readonly follows?: string;
   readonly isFinished?: boolean;
@@ -35,12 +32,8 @@ export function actionsTable(review: Review, fields: Fields, markup: Markup): Ht
 }
 
 function rowsOf(review: Review, markup: Markup): readonly Row[] {
-  const work = workOf(review).map(({ risk, kind, id, title, at, guidelines }): Row => {
-    const under = (list: 'faults' | 'minor'): readonly number[] =>
-      review.guidelines.flatMap(({ number, standing }) =>
-        standing?.[list]?.some((one) => one.kind === kind && one.id === id) ? number : [],
-      );
-    const row = { ...risk, kind, what: title, at, guidelines, fails: under('faults'), minor: under('minor') };
+  const work = workOf(review).map(({ risk, kind, title, at, guidelines }): Row => {
+    const row = { ...risk, kind, what: title, at, guidelines };
     if (!isReviewerRisk(risk))
       return { ...row, title: h('a', { href: `#${riskAnchor(risk)}` }, title), follows: `dismiss dismiss:${risk.id}` };
     const follows = `${risk.origin === 'hotspot' ? 'place' : 'risk'} ${risk.id}`;
@@ -62,7 +55,8 @@ function rowsOf(review: Review, markup: Markup): readonly Row[] {
 
 function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Html {
   const { id, kind, severity, at, ticket } = row;
-  const key = !row.isFinished && isAssignable(row, review) && fields.add({ kind: 'assignment', id, text: row.what });
+  const key =
+    !row.isFinished && isAssignable(row, review) && fields.add({ kind: 'assignment', id, text: row.what, guideline: row.guidelines?.[0] });
   const slot = (name: 'owner' | 'due'): Html => h('div', { 'data-inputs': key, 'data-only': name }, row[name]);
   const isOverdue = review.actions?.some((action) => action.id === id && action.overdue);
   return h(
@@ -70,8 +64,7 @@ function actionRow(row: Row, review: Review, fields: Fields, markup: Markup): Ht
     {
       'data-kind': kind,
       'data-guideline': row.guidelines?.join(' '),
-      'data-fails': row.fails?.join(' '),
-      'data-minor': row.minor?.join(' '),
+      'data-id': id,
       'data-severity': severity,
       'data-follows': row.follows,
     },

@@ -28,9 +28,16 @@ export function dismissalList(review: Review, fields: Fields, markup: Markup): C
       isOwn && !answer
         ? fields.controls({ kind: 'dismissal', id: `dismissal:${id}`, text, ...problemOf(entry, review) }, ['reopen'])
         : NO_CONTROLS;
+    const places = target === undefined ? [] : (target.places ?? [target.at]);
     const signature = [authorOf(entry), entry.on].filter(Boolean).join(', ');
     const words = [
-      h('p', {}, trusted(withCodeSpans(text, markup)), ' ', target && trusted(markup.place(target.at))),
+      h(
+        'p',
+        {},
+        trusted(withCodeSpans(text, markup)),
+        ' ',
+        places.map((place, index) => [index > 0 && ', ', trusted(markup.place(place))]),
+      ),
       h('p', { class: 'form-note' }, trusted(prose(entry.dismissed, entry, markup)), ` (${signature}) `, problem),
       answer &&
         h(

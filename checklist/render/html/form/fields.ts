@@ -53,7 +53,7 @@ export function formFields(review: Review, sources: FormSources | undefined): Fi
   }
 
   const { commit, uncommitted = [] } = review.repository;
-  const dataOf = ({ identity, imported, listed, seen }: FormSources): PageData => ({
+  const dataOf = ({ identity, record: { receipts, statements, obstacles }, bases, listed, seen }: FormSources): PageData => ({
     identity,
     page: {
       repository: review.repository.name,
@@ -61,14 +61,16 @@ export function formFields(review: Review, sources: FormSources | undefined): Fi
       commit,
       uncommitted: commit === undefined ? undefined : uncommitted,
     },
-    imported,
+    receipts,
+    statements,
+    hasRecord: review.answers !== undefined,
+    bases,
     listed,
     seenOfAdded: seen('added'),
-    fields: [...fields.values()].map((field) => ({
-      ...field,
-      seen: field.fills ? '' : seen(field.id),
-      seenOfProblem: field.problem && seen(field.problem),
-    })),
+    fields: [...fields.values()].map((field) => {
+      const token = field.fills ? '' : seen(field.id);
+      return { ...field, seen: token, obstacles: obstacles(field.id, token), seenOfProblem: field.problem && seen(field.problem) };
+    }),
     recorded: Object.fromEntries(recorded),
   });
 

@@ -61,7 +61,10 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
     site: (problem, index) => siteControls(problem, index, fields),
     risk: (risk) =>
       risk.origin === 'risk'
-        ? controls({ kind: 'risk', id: risk.id, text: risk.what, raisedAt: raisedAt(risk, review) }, RISK_ENDS)
+        ? controls(
+            { kind: 'risk', id: risk.id, text: risk.what, guideline: guidelineOf(risk), raisedAt: raisedAt(risk, review) },
+            RISK_ENDS,
+          )
         : NO_CONTROLS,
     closure: (risk) => (sources && risk.outcome.duplicateOf === undefined ? closureControls(risk, fields) : ''),
     rating: ({ number }) => {
@@ -88,9 +91,12 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
   };
 }
 
-function closureControls({ id, what, at, items: [item], guideline }: ClosedRisk, { controls }: Fields): string {
-  const number = item === undefined ? guideline : Number.parseInt(item, 10);
-  const field = { id: `closure:${id}`, text: what, where: placeLabel(at), ...(number && { guideline: number }) };
+function guidelineOf({ items: [item], guideline }: Pick<ReviewerRisk, 'items' | 'guideline'>): number | undefined {
+  return item === undefined ? guideline : Number.parseInt(item, 10);
+}
+
+function closureControls(risk: ClosedRisk, { controls }: Fields): string {
+  const field = { id: `closure:${risk.id}`, text: risk.what, where: placeLabel(risk.at), guideline: guidelineOf(risk) };
   const { buttons, inputs } = controls({ kind: 'closure', ...field }, ['reopen']);
   return render([buttons, inputs]);
 }

@@ -1,4 +1,6 @@
 /** What the page tells its script about the form. Only types, so that the browser's code can import it. */
+import type { VerdictBasis } from '../../../model/guideline-verdict.ts';
+import type { Obstacles, PageRecord } from '../../../model/page-record.ts';
 
 /**
  * `dismiss` is asked of a problem or of one of its places. `dismissal` and `risk` are recorded, and can be corrected or taken back.
@@ -19,7 +21,8 @@ export interface Field {
   /** `src/main.ts:4` */
   readonly where?: string | undefined;
   readonly seen: string;
-  readonly guideline?: number;
+  readonly obstacles?: Obstacles | undefined;
+  readonly guideline?: number | undefined;
   /** Of a place or a group: the severity with which its risk starts, if the analysis gives one. */
   readonly severity?: string | undefined;
   /** The `data-of` of the elements that show its state, if that is not its key. */
@@ -38,17 +41,16 @@ export interface Field {
   readonly seenOfProblem?: string | undefined;
 }
 
+/** What the record says in a field, as the edit that would have recorded it. */
 export interface Recorded {
   readonly values: Values;
-  readonly by?: string | undefined;
-  readonly on?: string | undefined;
   /** A draft, an answer to code that has changed, or the outcome of an earlier meeting. Its box is left for the chair to tick. */
   readonly isOpen?: boolean | undefined;
   /** Stands beside the empty boxes. */
   readonly note?: string | undefined;
 }
 
-export interface PageData {
+export interface PageData extends Pick<PageRecord, 'receipts' | 'statements'> {
   readonly identity: string;
   readonly page: {
     readonly repository: string;
@@ -56,7 +58,9 @@ export interface PageData {
     readonly commit: string | undefined;
     readonly uncommitted?: readonly string[] | undefined;
   };
-  readonly imported: Readonly<Record<string, string>>;
+  /** False if the review read no answers file, so that the page cannot tell what is recorded. */
+  readonly hasRecord: boolean;
+  readonly bases: readonly VerdictBasis[];
   readonly listed: string;
   /** The `seen` of every risk that the chair adds. */
   readonly seenOfAdded: string;

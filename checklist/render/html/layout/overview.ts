@@ -3,6 +3,7 @@ import type { AgendaEntry, ReviewerRisk } from '../../../model/review.ts';
 import { count } from '../../../../src/report/markdown-text.ts';
 import { changeCounts } from '../../changes.ts';
 import { recordedLine } from '../../text-page/agenda.ts';
+import { attentionNote } from '../../text-page/answers.ts';
 import { bylineOf } from '../../text-page/page.ts';
 import { incompleteLine, notFollowedLine } from '../../text-page/unseen.ts';
 import { checklistTitle, VERDICT_LEGEND } from '../../text-page/verdicts.ts';
@@ -19,6 +20,7 @@ import { scopeNote } from '../../record-scope.ts';
 import { riskAnchor } from '../../risk-items.ts';
 import { isReviewerRisk } from '../../../model/ranked-risk.ts';
 import { badge } from '../components.ts';
+import { isListedDismissal } from '../form/dismissals.ts';
 import { titleBlock } from '../frame.ts';
 import { h, trusted, type Child, type Html } from '../h.ts';
 import type { PageContext } from './context.ts';
@@ -88,10 +90,13 @@ function notices({ review, markup }: PageContext): Child {
   const { nothingFound, changes, reviewerRisks = [] } = review;
   const notice = (tone: string, content: string | undefined): Child =>
     content && h('p', { class: 'notice', 'data-tone': tone }, trusted(content));
+  const attention = attentionNote(review);
+  const section = attention?.triage ? (isListedDismissal(attention.triage) ? 'dismissals' : 'triage') : 'answers';
   const recorded = spaced(
     outcomeLine(review, markup),
     reviewerRisks.length > 0 && markup.link(`${count(reviewerRisks.length, 'risk is', 'risks are')} recorded.`, 'reviewer-risks'),
-    markup.text(spaced(...verdictNotes(review), !hasConclusion(review) && progressOf(review))),
+    ...verdictNotes(review).map((note) => (note === attention?.text ? markup.link(markup.text(note), section) : markup.text(note))),
+    !hasConclusion(review) && markup.text(progressOf(review)),
     scopeNote(review, markup),
   );
   return [

@@ -53,7 +53,14 @@ export function placeItem({ place, question }: AskedPlace, context: PageContext)
   const body = [citedCode(cited, context, callersFold(place, context)), record(answerOf(place, review, markup))];
   return h(
     'div',
-    { id: `place-${id}`, class: 'item place', 'data-of': `place ${id}`, 'data-state': state, 'data-under': question.id },
+    {
+      id: `place-${id}`,
+      class: 'item place',
+      'data-of': `place ${id}`,
+      'data-state': state,
+      'data-under': question.id,
+      'data-risk': place.risk,
+    },
     answerable(sentence, form.place(place, question.guideline), body),
   );
 }

@@ -1,5 +1,5 @@
 /** The counts of the page in words. The browser's script uses them too, so this file imports nothing else of the reports. */
-import { isDeciding, RATED, type VerdictLabel } from '../../../model/guideline-verdict.ts';
+import { isDeciding, RATED, type Matter, type VerdictLabel } from '../../../model/guideline-verdict.ts';
 
 export interface Tally {
   /** The severity of each open problem. */
@@ -10,6 +10,9 @@ export interface Tally {
   readonly questions: readonly (readonly string[])[];
   readonly dismissed: number;
 }
+
+const MAX_NAMED = 2;
+const NOTHING_OPEN = 'nothing open';
 
 const counted = (total: number, noun: string): string => `${total} ${noun}${total === 1 ? '' : 's'}`;
 
@@ -28,7 +31,14 @@ export function openText(tally: Tally): string {
     risks.length > 0 && counted(risks.length, 'risk'),
     openHotspots(tally) > 0 && counted(openHotspots(tally), 'hotspot'),
   ];
-  return parts.filter(Boolean).join(', ') || 'nothing open';
+  return parts.filter(Boolean).join(', ') || NOTHING_OPEN;
+}
+
+/** `With your answers: 2 dismissed. Still open: Retries multiply (high, see guideline 3).` */
+export function changeText(tally: Tally, faults: string): string {
+  const counts = openText(tally);
+  if (faults === '') return `With your answers: ${counts}.`;
+  return counts === NOTHING_OPEN ? `With your answers, still open: ${faults}.` : `With your answers: ${counts}. Still open: ${faults}.`;
 }
 
 export function questionsText(tally: Tally): string {
@@ -73,13 +83,27 @@ export function severityText(severity: string, { problems, risks }: Tally): stri
   return length > 0 ? `${length} ${severity}` : '';
 }
 
-/** How much serious work is open under a guideline that is rated met. */
-export function conflictsWith(rating: string, { problems, risks }: Tally): number {
-  return rating === 'met' ? [...problems, ...risks].filter((severity) => severity === 'critical' || severity === 'high').length : 0;
+/** The serious work that is open under a guideline that is rated met. */
+export function conflictsWith(rating: string, faults: readonly Matter[]): readonly Matter[] {
+  return rating === 'met' ? faults.filter(({ severity }) => severity === 'critical' || severity === 'high') : [];
 }
 
-export function conflictText(conflicts: number): string {
-  return conflicts > 0 ? `Rated met, but ${counted(conflicts, 'high or critical problem')} ${conflicts === 1 ? 'is' : 'are'} open.` : '';
+/** `Reads have no limit (high, see guideline 3)`. Those of other guidelines come first, since this one's section does not list them. */
+export function faultsText(faults: readonly Matter[], number: number): string {
+  const isElsewhere = ({ guidelines = [] }: Matter): boolean => guidelines.length > 0 && !guidelines.includes(number);
+  const texts = faults
+    .toSorted((a, b) => Number(isElsewhere(b)) - Number(isElsewhere(a)))
+    .map((fault) => {
+      const { title = '', severity = '', guidelines = [] } = fault;
+      return `${title} (${severity}${isElsewhere(fault) ? `, see guideline ${guidelines.join(', ')}` : ''})`;
+    });
+  return [...texts.slice(0, MAX_NAMED), ...(texts.length > MAX_NAMED ? [`and ${texts.length - MAX_NAMED} more`] : [])].join('; ');
+}
+
+export function conflictText(conflicts: readonly Matter[], number: number): string {
+  const { length } = conflicts;
+  if (length === 0) return '';
+  return `Rated met, but ${counted(length, 'high or critical problem')} ${length === 1 ? 'is' : 'are'} open: ${faultsText(conflicts, number)}.`;
 }
 
 /**

@@ -16,15 +16,8 @@ export function verdictTable(glances: readonly Glance[]): Html {
 }
 
 function verdictRow(glance: Glance): Html {
-  const { number, title, verdict, label, notSeen, tally, ratedBy } = glance;
+  const { number, title, label, tally, ratedBy } = glance;
   const { rated, against, inPlace, ask } = rowTexts(glance);
-  const grounds = {
-    'data-verdict': verdict,
-    'data-open': openText(tally),
-    'data-lacks-safeguard': notSeen !== undefined,
-    'data-has-safeguard': glance.inPlace !== undefined,
-    'data-rated-by': ratedBy,
-  };
   const badge = h('span', { id: `verdict-${number}`, class: 'badge', 'data-tone': VERDICTS[label].tone }, label);
   const said = [
     h('strong', { id: `tally-${number}`, class: 'tally' }),
@@ -33,7 +26,7 @@ function verdictRow(glance: Glance): Html {
   ];
   return h(
     'tr',
-    { id: `row-${number}`, ...grounds },
+    { id: `row-${number}`, 'data-open': openText(tally), 'data-rated-by': ratedBy },
     h('td', {}, h('a', chapterLink(glance), h('span', { class: 'number' }, number), ' ', title)),
     h('td', {}, badge, ' ', h('small', { id: `rated-${number}`, class: 'rated' }, rated)),
     h('td', { colspan: ask ? 2 : undefined }, said),

@@ -5,7 +5,7 @@ import { valuesOf } from './answers.ts';
 import { completed } from './edit.ts';
 import { findSlots, showField } from './field-view.ts';
 import { fields, prefilled } from './page-data.ts';
-import { editedState } from './states.ts';
+import { editedState, endOfRisk } from './states.ts';
 import { edits } from './storage.ts';
 import { capitalised, isSame, plain, SEVERITIES, textOf } from './values.ts';
 import { fill, withData } from './widgets.ts';
@@ -32,7 +32,9 @@ function newRisks(): ReadonlyMap<string, NewRisk> {
       if (![...risks.values()].some((one) => one.problem === problem))
         risks.set(key, { problem, values: { title, severity }, guideline, where: [] });
     }
-    const opens = values.choice === (edit.kind === 'closure' ? 'reopen' : 'risk');
+    // A correction that the chair keeps reopens its closed risk.
+    if (edit.replaces && edit.kind === 'risk' && !values.choice) risks.set(key, { values, guideline: edit.guideline, where: [] });
+    const opens = values.choice === (edit.kind === 'closure' ? 'reopen' : 'risk') && endOfRisk(`risk ${edit.id}`) === undefined;
     if (!field || !opens || prefilled(key).choice === 'risk' || !textOf(values, 'title')) continue;
     const holder = group !== undefined && isSame('place', valuesOf(group), edit.values) ? group : key;
     const where = [...(risks.get(holder)?.where ?? []), field.where ?? textOf(values, 'location')];

@@ -1,11 +1,16 @@
 /** The risks that the page did not list. Each has a card under its guideline, whose number is part of its id. */
+import type { Values } from '../../form/model.ts';
 import { all, create } from '../dom.ts';
-import { change } from './answers.ts';
+import { change, discard } from './answers.ts';
+import { keyOf, type Edit } from './edit.ts';
 import { findSlots, focusField } from './field-view.ts';
 import { data, fields } from './page-data.ts';
 import { edits } from './storage.ts';
 import { DEFAULT_SEVERITY, randomDigits } from './values.ts';
 import { button, withData } from './widgets.ts';
+
+/** For a risk that had none. */
+const GENERAL_GUIDELINE = 10;
 
 const cards = new Map<string, HTMLElement>();
 
@@ -15,11 +20,22 @@ function addField(id: string): number {
   return guideline;
 }
 
-export function addRisk(guideline: string): void {
+/** Gives its id. */
+export function addRisk(guideline: string, values: Values = {}): string {
   const id = `added-g${guideline}-${randomDigits(4)}`;
   addField(id);
-  change(`added ${id}`, { choice: 'risk', severity: DEFAULT_SEVERITY });
+  change(`added ${id}`, { severity: DEFAULT_SEVERITY, ...values, choice: 'risk' });
   focusField(`added ${id}`);
+  return id;
+}
+
+/** Keeps an answer about a risk that its author has deleted: the risk is added as the page showed it, and takes the answer. */
+export function addRiskAgain(edit: Edit): void {
+  const { kind, label, values, shown = [], guideline = GENERAL_GUIDELINE } = edit;
+  const before = shown.find((one) => one.values.title !== undefined)?.values;
+  const id = addRisk(String(guideline), { title: label, ...before, ...values });
+  if (kind === 'risk' && values.choice) edits.set(`risk ${id}`, { kind, id, label, values, seen: data.seenOfAdded, replaces: [] });
+  discard(keyOf(edit));
 }
 
 function addCard(key: string, guideline: number): void {

@@ -2,6 +2,7 @@
 import type { Field, Values } from '../../form/model.ts';
 import { changedNames, type Edit } from './edit.ts';
 import { data, fields, prefilled } from './page-data.ts';
+import { statementsOn, statesAround } from './statements.ts';
 import { edits, refused, state, store } from './storage.ts';
 import { isBlank, isSame, labelOf, namesOf, severityOf, textOf } from './values.ts';
 
@@ -52,9 +53,14 @@ function apply(key: string, changes: Values): readonly string[] {
   return [key, ...field.fills.filter((one) => follows(edits.get(one))).flatMap((one) => apply(one, whole))];
 }
 
+/** What an edit notes of the page on which it is begun. */
+function startOf(key: string, { id, seen }: Field): Pick<Edit, 'seen' | 'base' | 'shown' | 'sent'> {
+  return { seen, base: prefilled(key), shown: statementsOn(id).map(({ about, values, where }) => ({ about, values, where })) };
+}
+
 function setEdit(key: string, field: Field, values: Values): void {
   const { kind, id } = field;
-  const { sent, seen, base } = edits.get(key) ?? { seen: field.seen, base: prefilled(key) };
+  const { sent, seen, base, shown } = edits.get(key) ?? startOf(key, field);
   refused.delete(key);
   const edit: Edit = {
     kind,
@@ -63,6 +69,8 @@ function setEdit(key: string, field: Field, values: Values): void {
     seen,
     values,
     base,
+    shown,
+    guideline: field.guideline,
     sent,
     corrects: Boolean(sent),
     removes: removesRecord(key, values),
@@ -86,16 +94,25 @@ export function untick(key: string, choice: string): void {
   change(key, !recorded.choice || recorded.choice === choice ? { choice: '' } : { why: '', ...recorded });
 }
 
-/** The chair has seen what changed since the edit was begun. An input that the chair left alone takes what is recorded now. */
+/** The chair has seen what changed since the edit was begun, and sends it again as a new answer. */
 export function keep(key: string): void {
-  const [edit, field, base] = [edits.get(key) ?? refused.get(key), fields.get(key), prefilled(key)];
-  if (edit === undefined || field === undefined) return;
+  const [edit, field] = [edits.get(key) ?? refused.get(key), fields.get(key)];
+  if (edit === undefined) return;
+  const renewed = field ? begunAgain(key, edit, field) : { replaces: statesAround(edit.id) };
+  edits.set(key, { ...edit, savedAt: undefined, savedAgain: undefined, ...renewed });
+  refused.delete(key);
+  commit([key]);
+}
+
+/** An input that the chair left alone takes what is recorded now. */
+function begunAgain(key: string, edit: Edit, field: Field): Partial<Edit> {
+  const base = prefilled(key);
   const hasSameChoice = textOf(edit.values, 'choice') === textOf(base, 'choice');
   const untouched = hasSameChoice ? namesOf(edit.kind, edit.values).filter((name) => !changedNames(edit).includes(name)) : [];
   const values = { ...edit.values, ...Object.fromEntries(untouched.map((name) => [name, base[name]])) };
-  edits.set(key, { ...edit, savedAt: undefined, values, base, seen: field.seen, removes: removesRecord(key, values) });
-  refused.delete(key);
-  commit([key]);
+  // An answer that no longer counts ticks no box, and can be withdrawn all the same.
+  const removesOpen = edit.removes === true && data.recorded[key]?.isOpen === true;
+  return { ...startOf(key, field), values, removes: removesOpen || removesRecord(key, values) };
 }
 
 export function discard(key: string): void {
@@ -106,7 +123,8 @@ export function discard(key: string): void {
 }
 
 export function sign(chair: string, formerly?: string): void {
-  state.by = chair;
+  // The import refuses a name with the character that stands for a lost one.
+  state.by = chair.replaceAll('\uFFFD', '');
   state.formerly = formerly;
   commit([]);
 }

@@ -1,7 +1,9 @@
-/** Judges an edit: whether it is complete, can be saved, or has reached the record. */
+/** Judges an edit: what it changes, and whether it is complete and can be saved. */
+import { faultOf } from '../../../../model/answer-fault.ts';
+import type { Statement } from '../../../../model/page-record.ts';
 import type { InputName, Kind, Values } from '../../form/model.ts';
 import { data, fields, prefilled } from './page-data.ts';
-import { isBlank, isCorrection, namesOf, severityOf, textOf } from './values.ts';
+import { isBlank, isCorrection, namesOf, plain, RISK_OUTCOMES, severityOf, textOf } from './values.ts';
 
 /** The input of one field that differs from the record, or from a saved file. Browsers hold edits of earlier releases, so only add keys. */
 export interface Edit {
@@ -13,6 +15,9 @@ export interface Edit {
   readonly values: Values;
   /** What the field showed on that page. */
   readonly base?: Values | undefined;
+  /** What people had recorded on its subject then. */
+  readonly shown?: readonly Pick<Statement, 'about' | 'values' | 'where'>[] | undefined;
+  readonly guideline?: number | undefined;
   /** It clears the box of a recorded answer. */
   readonly removes?: boolean;
   /** Of an outcome: what its page listed. */
@@ -23,12 +28,19 @@ export interface Edit {
   readonly corrects?: boolean;
   /** When its last change was first saved. */
   readonly savedAt?: string | undefined;
+  /** The times of the later files that had it unchanged. */
+  readonly savedAgain?: readonly string[] | undefined;
+  /** After "Keep mine" on a page that no longer has its field: the states of the entries that it may replace. */
+  readonly replaces?: readonly string[] | undefined;
 }
 
 export interface Lack {
-  readonly name: InputName;
+  /** Undefined if no other input would help. */
+  readonly name?: InputName;
   readonly message: string;
 }
+
+const MINUTE = 60_000;
 
 export const keyOf = ({ kind, id }: Edit): string => `${kind} ${id}`;
 
@@ -51,65 +63,33 @@ export function completed(edit: Edit): Values {
 
 /** What the import would refuse. Such an edit waits on the page. */
 export function lackOf(edit: Edit): Lack | undefined {
-  return namesOf(edit.kind, edit.values)
-    .map((name) => ({ name, message: requestFor(edit, name) }))
-    .find(({ message }) => message !== '');
+  const { kind, values, removes } = edit;
+  const { giving, withdrawing } = fields.get(keyOf(edit))?.obstacles ?? {};
+  const takesBack = isCorrection(kind) ? values.choice === 'withdraw' || values.choice === 'reopen' : isWithdrawal(edit);
+  const obstacle = takesBack ? removes && withdrawing : giving;
+  if (obstacle) return { message: plain(obstacle) };
+  if (takesBack && kind !== 'closure') return undefined;
+  const inputs = Object.fromEntries(namesOf(kind, values).map((name) => [name, textOf(completed(edit), name)]));
+  const now = new Date();
+  const today = new Date(now.getTime() - now.getTimezoneOffset() * MINUTE).toISOString().slice(0, 'YYYY-MM-DD'.length);
+  return faultOf({ ...inputs, judgement: judgementOf(edit) }, today);
 }
 
-function requestFor(edit: Edit, name: InputName): string {
-  const { kind, values } = edit;
-  const value = textOf(completed(edit), name);
-  const isWholeDate = /^[2-9]\d{3}-\d\d-\d\d$/.test(value);
-  if (name === 'expires')
-    return isWholeDate && new Date(`${value}T23:59:59`) >= new Date() ? '' : 'Give the last day of the acceptance, today or later.';
-  if (value !== '') return name === 'due' && !isWholeDate ? 'Give a whole date, or delete it.' : '';
-  if (name === 'title') return 'Say what can go wrong.';
-  if (kind === 'risk') return values.choice === 'fixed' ? '' : `Say why this risk is ${textOf(values, 'choice')}.`;
-  if (kind === 'dismiss' || kind === 'dismissal') return 'Say why this is no problem.';
-  return kind === 'place' && name === 'why' ? 'Say why this is fine.' : '';
+function judgementOf({ kind, values: { choice = '' } }: Edit): string | undefined {
+  if (kind === 'risk') return RISK_OUTCOMES[choice]?.outcome;
+  return kind === 'dismissal' ? 'dismiss' : choice;
 }
 
 /** The import keeps a complete answer to a place that is gone. */
 export function canSave(edit: Edit): boolean {
-  const { kind, removes } = edit;
+  const { kind, removes, replaces } = edit;
   const key = keyOf(edit);
-  if (!fields.has(key) && isWithdrawal(edit)) return !removes;
-  return !lackOf(edit) && (fields.has(key) || kind === 'dismiss' || (kind === 'place' && !data.recorded[key]));
-}
-
-/** The browser can forget it. `isImported` says that a file with its last change was imported. */
-export function isRecorded(edit: Edit, isImported: boolean): boolean {
-  const { kind, values, removes, corrects } = edit;
-  const entry = data.recorded[keyOf(edit)];
-  if (!isImported && (corrects || (fields.has(keyOf(edit)) && lackOf(edit)))) return false;
-  // The record may have gained or changed what the chair left alone. It keeps a location in another form.
-  const isKept = (name: InputName): boolean => name === 'location' || textOf(completed(edit), name) === textOf(entry?.values ?? {}, name);
-  if (kind === 'assignment') return (isImported && isWithdrawal(edit)) || changedNames(edit).every(isKept);
-  if (isBlank(kind, values)) return !removes || !entry;
-  if (kind === 'dismiss') return isDismissed(edit, isImported);
-  if (isCorrection(kind) && values.choice) return !entry;
-  if (kind === 'added' && isImported) return true;
-  if (!entry || (entry.isOpen && !isOutdated(edit) && !isImported)) return false;
-  if (kind === 'dismissal' && isImported) return hasReason(entry.values, values);
-  return textOf(values, 'choice') === textOf(entry.values, 'choice') && changedNames(edit).every(isKept);
+  if (fields.has(key) || replaces !== undefined) return !lackOf(edit);
+  if (isWithdrawal(edit)) return !removes;
+  return !lackOf(edit) && (kind === 'dismiss' || (kind === 'place' && !data.recorded[key]));
 }
 
 /** It is blank, and takes back no more than an earlier file gave, or a whole recorded answer. */
 export function isWithdrawal(edit: Edit): boolean {
   return isBlank(edit.kind, edit.values) && (edit.kind !== 'assignment' || changedNames({ ...edit, sent: [] }).length === 0);
-}
-
-/** One entry joins the reasons of several places. */
-function hasReason(recorded: Values, given: Values): boolean {
-  return textOf(given, 'why') !== '' && textOf(recorded, 'why').includes(textOf(given, 'why'));
-}
-
-/** The id is `dismiss:PROBLEM` or `dismiss:PROBLEM@PLACE`, and the record names either part. */
-function isDismissed(edit: Edit, isImported: boolean): boolean {
-  const isGone = !fields.has(keyOf(edit));
-  const entries = edit.id
-    .slice('dismiss:'.length)
-    .split('@')
-    .flatMap((id) => data.recorded[`dismissal dismissal:${id}`] ?? []);
-  return entries.some(({ values, isOpen }) => !isOpen && hasReason(values, edit.values)) ? isGone || isImported : isGone && isImported;
 }

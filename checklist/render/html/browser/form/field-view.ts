@@ -4,9 +4,12 @@ import { all, create, unfold } from '../dom.ts';
 import { discard, keep, untick, valuesOf } from './answers.ts';
 import { completed, isOutdated, lackOf, type Edit, type Lack } from './edit.ts';
 import { data, fields } from './page-data.ts';
+import { contradicted, effectOnAssignment } from './statements.ts';
 import { edits } from './storage.ts';
-import { describe, describeRecord, labelOf, namesOf, plain, severityOf, textOf } from './values.ts';
+import { describe, labelOf, namesOf, plain, severityOf, textOf } from './values.ts';
 import { button, labelledInput, type Input } from './widgets.ts';
+
+const WAITS = 'This answer waits on the page, and is not saved yet.';
 
 const slots = new Map<string, readonly HTMLElement[]>();
 /** The fields whose recorded words the chair is editing. */
@@ -90,6 +93,7 @@ function showInputs(slot: HTMLElement, key: string, field: Field, names: readonl
     showValue(input, values, field);
     showLack(input, slot, lack);
   }
+  if (lack && lack.name === undefined) slot.append(create('p', { className: 'lack' }, `${lack.message} ${WAITS}`));
   const printed = isCell ? names.map((name) => textOf(values, name)).join('') : edit && minute(key, edit);
   if (printed) slot.append(create('p', { className: 'paper' }, printed));
   const isFirst = !isCell || (field.kind === 'assignment' && names.includes('owner'));
@@ -112,7 +116,7 @@ function showLack(input: Input, slot: HTMLElement, lack: Lack | undefined): void
   const id = `lack-${++lastId}`;
   input.setAttribute('aria-invalid', 'true');
   input.setAttribute('aria-describedby', id);
-  slot.append(create('p', { id, className: 'lack' }, `${lack.message} This answer waits on the page, and is not saved yet.`));
+  slot.append(create('p', { id, className: 'lack' }, `${lack.message} ${WAITS}`));
 }
 
 /** An edit in print. */
@@ -122,8 +126,8 @@ function minute(key: string, edit: Edit): string {
   return replaced ? `${words}, in place of: ${replaced}` : words;
 }
 
-function warning(key: string, { kind }: Edit): HTMLElement {
-  const record = data.recorded[key];
+function warning(key: string, edit: Edit): HTMLElement {
+  const { kind } = edit;
   const decision = (label: string, decide: (key: string) => void): HTMLElement =>
     button(label, () => {
       decide(key);
@@ -133,7 +137,7 @@ function warning(key: string, { kind }: Edit): HTMLElement {
     'p',
     { className: 'warning' },
     `Since you entered this, ${kind === 'place' || kind === 'dismiss' ? 'the lines that it cites have moved or changed, or ' : ''}the record has changed. `,
-    record ? `${describeRecord(kind, record)} ` : '',
+    ...[...contradicted(edit), ...effectOnAssignment(edit)].map((line) => create('span', {}, `${line} `)),
     decision('Keep mine', keep),
     decision('Discard mine', discard),
   );

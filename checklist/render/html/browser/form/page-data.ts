@@ -1,10 +1,14 @@
 /** The fields of this page, and what was recorded when it was written. */
+import type { Receipt } from '../../../../model/page-record.ts';
 import type { Field, PageData, Values } from '../../form/model.ts';
 
 const NO_FORM: PageData = {
   identity: '',
   page: { repository: '', service: undefined, commit: undefined },
-  imported: {},
+  receipts: [],
+  statements: [],
+  hasRecord: false,
+  bases: [],
   listed: '',
   seenOfAdded: '',
   fields: [],
@@ -23,7 +27,12 @@ export function prefilled(key: string): Values {
   return { ...values, ...(isOpen && { choice: '' }) };
 }
 
-/** When the last file that the record has from this browser or chair was saved. */
-export function lastImport(from: string): string {
-  return new Map(Object.entries(data.imported)).get(from.normalize().trim()) ?? '';
+/** The files that the record has from this browser or chair. */
+export function receiptsFrom(sender: string): readonly Receipt[] {
+  return data.receipts.filter(({ from }) => from.includes(sender.normalize().trim()));
+}
+
+/** When the last of them was saved. */
+export function lastImport(sender: string): string {
+  return receiptsFrom(sender).reduce((last, { saved }) => (saved > last ? saved : last), '');
 }

@@ -32,17 +32,19 @@ function contentOf(edit: Edit): Entry {
 }
 
 /** An id has one entry, so a risk's addition, correction and assignment are joined, with the oldest `seen`. */
-function entriesOf(saved: readonly Edit[]): readonly Entry[] {
+function entriesOf(saved: readonly Edit[], now: string): readonly Entry[] {
+  const replacedBy = (edit?: Edit): Entry | undefined => edit?.replaces && { states: edit.replaces, since: edit.savedAt ?? now };
   const byKey = new Map(saved.map((edit) => [keyOf(edit), edit]));
   return saved.flatMap<Entry>((edit) => {
     const { id } = edit;
     const parts = ['added', 'risk', 'assignment'].flatMap((kind) => byKey.get(`${kind} ${id}`) ?? []);
-    if (parts.length < 2) return { id, ...contentOf(edit), seen: edit.seen };
+    if (parts.length < 2) return { id, ...contentOf(edit), seen: edit.seen, replaces: replacedBy(edit) };
     if (edit !== parts[0]) return [];
     const { seen } = parts.find((part) => part.kind === 'added' || isOutdated(part)) ?? edit;
     const contents = parts.map((part) => (part.kind === 'assignment' ? inputsOf(part) : contentOf(part)));
+    const replaces = replacedBy(parts.find((part) => part.replaces));
     const withdrawal = contents.find((content) => 'remove' in content || 'withdrawn' in content);
-    return { id, ...(withdrawal ?? Object.fromEntries(contents.flatMap((content) => Object.entries(content)))), seen };
+    return { id, ...(withdrawal ?? Object.fromEntries(contents.flatMap((content) => Object.entries(content)))), seen, replaces };
   });
 }
 
@@ -62,10 +64,18 @@ export function save(): void {
   state.browser ??= `b${randomDigits(8)}`;
   const by = state.by.trim();
   if (by !== '') state.signed = by;
-  const text = asciiJson({ page: data.page, by, formerly: state.formerly, browser: state.browser, saved, entries: entriesOf(complete) });
+  const text = asciiJson({
+    page: data.page,
+    by,
+    formerly: state.formerly,
+    browser: state.browser,
+    saved,
+    entries: entriesOf(complete, saved),
+  });
   for (const edit of complete) {
     const sent = [...new Set([...(edit.sent ?? []), ...changedNames(edit)])];
-    edits.set(keyOf(edit), { ...edit, savedAt: edit.savedAt ?? saved, sent });
+    const times = edit.savedAt === undefined ? { savedAt: saved } : { savedAgain: [...(edit.savedAgain ?? []), saved] };
+    edits.set(keyOf(edit), { ...edit, ...times, sent });
   }
   state.saved = saved;
   // Under a name that is taken, the browser would choose another, and the command would read the older file.

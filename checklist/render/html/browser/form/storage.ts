@@ -1,5 +1,6 @@
 /** Keeps the chair's input in the browser until the record has it. */
-import { isRecorded, keyOf, type Edit } from './edit.ts';
+import { keyOf, type Edit } from './edit.ts';
+import { fateOf } from './fate.ts';
 import { data, lastImport } from './page-data.ts';
 import { givenNames } from './values.ts';
 
@@ -34,10 +35,13 @@ export function load(): void {
     edits.clear();
     refused.clear();
     for (const edit of Object.values(stored.edits ?? {})) {
-      const isImported = edit.savedAt !== undefined && lastImport(browser ?? by) >= edit.savedAt;
-      if (isRecorded(edit, isImported)) continue;
+      const fate = fateOf(edit, browser ?? by);
+      if (fate === 'recorded') continue;
       // 0.9.0 noted only that all input was saved.
-      (isImported ? refused : edits).set(keyOf(edit), file && !saved ? { ...edit, sent: givenNames(edit.kind, edit.values) } : edit);
+      (fate === 'in conflict' ? refused : edits).set(
+        keyOf(edit),
+        file && !saved ? { ...edit, sent: givenNames(edit.kind, edit.values) } : edit,
+      );
     }
     Object.assign(state, { by, signed, formerly, browser, file, saved });
   } catch {

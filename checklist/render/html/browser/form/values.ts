@@ -1,5 +1,5 @@
 /** Reads and compares the input of a field. */
-import type { Field, InputName, Kind, Recorded, Values } from '../../form/model.ts';
+import type { Field, InputName, Kind, Values } from '../../form/model.ts';
 
 export const SEVERITIES = ['critical', 'high', 'medium', 'low'];
 export const DEFAULT_SEVERITY = 'medium';
@@ -54,17 +54,14 @@ export const givenNames = (kind: Kind, values: Values): readonly InputName[] =>
 /** The words that say what a bare name or date is. */
 const LEADS: Readonly<Partial<Record<keyof Values, string>>> = { owner: 'owner ', due: 'due ', expires: 'until ' };
 
-export function describe(kind: Kind, values: Values): string {
-  const names = ['choice', ...namesOf(kind, values)] as const;
+/** `Accepted · It is rare · until 2027-03-31` */
+export function inWords(values: Values, names: readonly (keyof Values)[]): string {
   const words = names.flatMap((name) => (textOf(values, name) ? (LEADS[name] ?? '') + textOf(values, name) : []));
-  return capitalised(plain(words.join(' · ')) || (values.outcome ?? 'withdrawn'));
+  return capitalised(plain(words.join(' · ')));
 }
 
-/** `Recorded by Ann on 2027-01-08: Dismissed · The proxy ends requests` */
-export function describeRecord(kind: Kind, { values, by, on }: Recorded): string {
-  const ending = kind === 'dismissal' ? 'dismissed' : values.outcome;
-  const words = ending === undefined ? describe(kind, values) : describe('rating', { choice: ending, why: values.why });
-  return `Recorded${by ? ` by ${by}` : ''}${on ? ` on ${on}` : ''}: ${words}`;
+export function describe(kind: Kind, values: Values): string {
+  return inWords(values, ['choice', ...namesOf(kind, values)]) || capitalised(values.outcome ?? 'withdrawn');
 }
 
 export const answerCount = (count: number): string => (count === 1 ? '1 answer' : `${count} answers`);
