@@ -9,7 +9,7 @@ export const VERDICTS = {
   'Has gaps': { stored: 'not seen', tone: 'partial' },
   'To judge': { stored: 'to judge', tone: 'review' },
   Holds: { stored: 'holds', tone: 'pass' },
-  'No fault found': { stored: 'not decided', tone: 'pass' },
+  'Not checked': { stored: 'not decided', tone: 'n/a' },
   'For the team': { stored: 'not decided', tone: 'n/a' },
 } as const;
 
@@ -24,17 +24,18 @@ export type GuidelineVerdict = (typeof VERDICTS)[UnratedLabel]['stored'];
 interface Grounds {
   /** A problem of medium severity or above, or a confirmed risk, is open. */
   readonly hasFault: boolean;
-  /** A low problem is open, or a safeguard was looked for and not found. */
+  /** A low problem is open, or a health check, a shutdown handler or capacity is missing. */
   readonly hasGap: boolean;
   readonly hasWorkToJudge: boolean;
   /** One of its items passes, and each of the others passes or does not apply. */
   readonly isProven: boolean;
-  readonly hasSafeguard: boolean;
+  /** No entry point was traced, or a package that bears on the guideline was not followed. */
+  readonly isUnchecked: boolean;
 }
 
 /** Something that is open under a guideline, or that an answer on the page can open. */
 export interface Matter {
-  /** A `draft` is a risk that nobody has confirmed, and a `practice` a safeguard that was looked for and not found. */
+  /** A `draft` is a risk that nobody has confirmed, and a `practice` a missing one that counts as a gap. */
   readonly kind: 'problem' | 'risk' | 'draft' | 'practice';
   readonly id: string;
   readonly title?: string;
@@ -80,11 +81,11 @@ export function isDeciding(rating: string): rating is DecidingRating {
 /** The first verdict that applies. `rating` is one that a person has confirmed, and that is still current. */
 export function guidelineVerdict(grounds: Grounds): UnratedLabel;
 export function guidelineVerdict(grounds: Grounds, rating: string | undefined): VerdictLabel;
-export function guidelineVerdict({ hasFault, hasGap, hasWorkToJudge, isProven, hasSafeguard }: Grounds, rating = ''): VerdictLabel {
+export function guidelineVerdict({ hasFault, hasGap, hasWorkToJudge, isProven, isUnchecked }: Grounds, rating = ''): VerdictLabel {
   if (hasFault) return 'Fails';
   if (isDeciding(rating)) return RATED[rating];
   if (hasGap) return 'Has gaps';
   if (hasWorkToJudge) return 'To judge';
   if (isProven) return 'Holds';
-  return hasSafeguard ? 'No fault found' : 'For the team';
+  return isUnchecked ? 'Not checked' : 'For the team';
 }

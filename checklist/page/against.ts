@@ -3,7 +3,7 @@ import type { Severity } from '../../rules/shared/core/finding.ts';
 import { parseReviewerText } from '../../src/base/reviewer-text.ts';
 import { count } from '../judge/checks/evidence.ts';
 import { lineKey } from '../model/place.ts';
-import type { BlindSpot, GuidelineReview, OpenWork, PageDependency, Place, Review, SystemRisk } from '../model/review.ts';
+import type { GuidelineReview, OpenWork, PageDependency, Place, Review } from '../model/review.ts';
 import { faultUnder, lacksPractice, sitesIn } from '../judge/sections/faults.ts';
 import { someOf, type PlaceNamer } from './naming.ts';
 
@@ -22,20 +22,33 @@ const SOUGHT: Readonly<Partial<Record<string, string>>> = {
   '10.1 no-decision-record': 'recent decision records',
 };
 
-export function isSought(item: string, risk: string): boolean {
-  return SOUGHT[`${item} ${risk}`] !== undefined;
+/** Every service needs these. Whether it needs a breaker or a decision record is for the team to say. */
+const ESSENTIAL: readonly string[] = ['no-health-check', 'no-drain', 'capacity'];
+
+/** Whether the missing practice gives its guideline "Has gaps". */
+export function isGap(item: string, risk: string): boolean {
+  return ESSENTIAL.includes(risk) && SOUGHT[`${item} ${risk}`] !== undefined;
+}
+
+/** A statement in full, and in the few words that the first screen has room for. */
+export interface Said {
+  readonly text: string;
+  readonly brief: string;
 }
 
 /** Open work as it weighs on one guideline. */
 export interface Fault {
   readonly work: OpenWork;
   readonly severity: Severity;
-  /** The worst first. A reviewer's title needs none. */
+  /** In the order of the page. A reviewer's title needs none. */
   readonly places: readonly Place[];
 }
 
 /** The guideline's own first. A draft is no fault. */
-export function faultsOf(guideline: GuidelineReview, { openWork, systemRisks, reviewerRisks = [] }: Review): readonly Fault[] {
+export function faultsOf(
+  guideline: GuidelineReview,
+  { openWork, systemRisks, pageProblems, reviewerRisks = [] }: Review,
+): readonly Fault[] {
   const isOwn = ({ guidelines }: OpenWork): boolean => guidelines.includes(guideline.number);
   const faults = openWork.flatMap((work): Fault | [] => {
     const { kind, id, severity, at } = work;
@@ -48,8 +61,10 @@ export function faultsOf(guideline: GuidelineReview, { openWork, systemRisks, re
     // The first release stored no `systemRisks`.
     const under = risk ? faultUnder(guideline, risk) : isOwn(work) && { severity, sites: [] };
     if (!under) return [];
-    const leads = under.sites.length === 0 || under.sites.some((site) => lineKey(site) === lineKey(at));
-    return { work, severity: under.severity, places: [...(leads ? [at] : []), ...under.sites] };
+    const own = new Set(under.sites.map(lineKey));
+    const listed = pageProblems.find((one) => one.id === id)?.places.map((place) => place.at) ?? [];
+    const places = own.size === 0 ? [at] : [...[...listed, at].filter((place) => own.has(lineKey(place))), ...under.sites];
+    return { work, severity: under.severity, places };
   });
   return faults.sort((a, b) => Number(isOwn(b.work)) - Number(isOwn(a.work)));
 }
@@ -69,7 +84,7 @@ export function faultsText(faults: readonly Fault[], number: number, review: Rev
   return firstFew(texts, '. ', 'And');
 }
 
-function firstFew(texts: readonly string[], separator: string, and: string): string {
+export function firstFew(texts: readonly string[], separator: string, and: string): string {
   return [...texts.slice(0, MAX_NAMED), ...(texts.length > MAX_NAMED ? [`${and} ${texts.length - MAX_NAMED} more`] : [])].join(separator);
 }
 
@@ -80,13 +95,27 @@ export function plainTitle(title: string): string {
   return words.replace(/[ .]$/, '');
 }
 
-/** `No timeout on Redis (13 entry points wait for it) and some calls to Bull`. Undefined if no dependency can be named. */
-function untimedText({ systemRisks, pageDependencies }: Review): string | undefined {
+function untimedDependencies({ systemRisks, pageDependencies }: Review): readonly PageDependency[] {
   const peers = systemRisks.find(({ id }) => id === 'no-timeout')?.peers ?? [];
-  const untimed = peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
+  return peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
+}
+
+const isWhole = ({ timeout }: PageDependency): boolean => timeout === 'no timeout';
+
+/** The fault's title, or its share where that is known: `No timeout on 1 of 7 dependencies`. */
+export function briefFault({ work: { kind, id, title } }: Fault, review: Review): string {
+  const untimed = kind === 'problem' && id === 'no-timeout' ? untimedDependencies(review) : [];
+  if (untimed.length === 0) return plainTitle(title);
+  const { length } = review.pageDependencies.filter(({ isPackage }) => !isPackage);
+  const share = length === 1 ? 'the only dependency' : `${untimed.length} of ${length} dependencies`;
+  return `No timeout on ${untimed.some(isWhole) ? '' : 'some calls to '}${share}`;
+}
+
+/** `No timeout on Redis (13 entry points wait for it) and some calls to Bull`. Undefined if no dependency can be named. */
+function untimedText(review: Review): string | undefined {
+  const untimed = untimedDependencies(review);
   if (untimed.length === 0) return undefined;
   const waiting = ({ users = [] }: PageDependency): number => users.flatMap(({ entryPoints = [] }) => entryPoints).length;
-  const isWhole = ({ timeout }: PageDependency): boolean => timeout === 'no timeout';
   const counted = untimed.filter((one) => isWhole(one) && waiting(one) > 0 && one.awaitedByText === undefined);
   const names = untimed.map((one) => {
     if (!isWhole(one)) return `some calls to ${one.name}`;
@@ -97,56 +126,49 @@ function untimedText({ systemRisks, pageDependencies }: Review): string | undefi
   return `No timeout on ${someOf(names)}`;
 }
 
-/** The safeguards that were looked for and not seen, each with the dependencies, services or places that lack it. */
-export function notSeenIn({ items }: GuidelineReview, review: Review, label: PlaceNamer): readonly string[] {
-  return items.flatMap(({ id, evidence }) =>
+/** The practices that were looked for and not seen, each with the dependencies, services or places that lack it. Gaps come first. */
+export function notSeenIn({ items }: GuidelineReview, review: Review, label: PlaceNamer): readonly Said[] {
+  const { length: all } = review.services.filter(({ analysed, kind }) => analysed && kind !== 'unassigned');
+  const missing = items.flatMap(({ id, evidence }) =>
     review.systemRisks.flatMap((risk) => {
       const sought = SOUGHT[`${id} ${risk.id}`];
       const sites = sought === undefined ? [] : sitesIn(evidence, risk).filter((site) => lacksPractice(site, risk));
       if (sought === undefined || sites.length === 0) return [];
-      if (risk.id === 'hand-made-lock') return `${sought} at ${label(sites)}`;
-      const services = sites.flatMap((site) => site.services ?? []);
-      return sought + whereLacking(risk, services, review);
+      const lacking = [...new Set(sites.flatMap((site) => site.services ?? []))];
+      const said = (where: string, share = ''): Said & { isGap: boolean } => ({
+        text: sought + where,
+        brief: sought + share,
+        isGap: isGap(id, risk.id),
+      });
+      if (risk.id === 'hand-made-lock') return said(` at ${label(sites)}`);
+      const isOfPeers = risk.id === 'no-breaker' || risk.id === 'no-retry-budget';
+      if (isOfPeers && risk.peers) return said(` for ${someOf(risk.peers, MAX_NAMED)}`);
+      const isOfServices = all > 1 && lacking.length > 0 && risk.id !== 'no-decision-record';
+      return isOfServices ? said(` in ${someOf(lacking, MAX_NAMED)}`, ` in ${lacking.length} of ${all} services`) : said('');
     }),
   );
-}
-
-function whereLacking({ id, peers = [] }: SystemRisk, lacking: readonly string[], { services }: Review): string {
-  if (peers.length > 0 && (id === 'no-breaker' || id === 'no-retry-budget')) return ` for ${someOf(peers, MAX_NAMED)}`;
-  const hasSeveral = services.filter(({ analysed, kind }) => analysed && kind !== 'unassigned').length > 1;
-  return hasSeveral && lacking.length > 0 && id !== 'no-decision-record' ? ` in ${someOf(lacking, MAX_NAMED)}` : '';
+  return missing.toSorted((a, b) => Number(b.isGap) - Number(a.isGap));
 }
 
 /** `3 functions write in separate steps (pay.ts:37)`, for each question with open places. */
-export function hotspotsText(number: number, { pageQuestions }: Review, label: PlaceNamer): string {
-  const texts = pageQuestions.flatMap(({ guideline, places, summary }) => {
+export function hotspotsIn(number: number, { pageQuestions }: Review, label: PlaceNamer): readonly Said[] {
+  return pageQuestions.flatMap(({ guideline, places, summary }) => {
     const open = places.filter(({ state }) => state === 'open');
-    const [first] = open;
-    return guideline === number && first ? `${summary ?? count(open.length, 'hotspot')} (${label([first.at])})` : [];
+    const brief = summary ?? count(open.length, 'hotspot');
+    return guideline === number && open[0] ? { text: `${brief} (${label([open[0].at])})`, brief } : [];
   });
-  return firstFew(texts, '; ', 'and');
 }
 
-/** What keeps a row without open work from being clean: accepted faults, rules that are off, and dependencies that were not followed. */
+/** What keeps a row without open work from being clean: accepted faults, rules that are off, and timeouts that are not known. */
 export function reservations({ number, items }: GuidelineReview, review: Review, label: PlaceNamer): readonly string[] {
   const accepted = items.flatMap(({ evidence }) => evidence.filter(({ verdict }) => verdict === 'accepted'));
   const off = items.flatMap(({ because }) => /^Not checked: (.+) did not run\./.exec(because)?.[1]?.split(' and ') ?? []);
-  const hiding = review.blindSpots.filter(({ blocks }) => items.some(({ id }) => blocks.includes(id)));
-  const hidden = hiding.flatMap((spot) => spot.package ?? untracedPeer(spot, review) ?? []);
   const unknown = review.pageDependencies.filter(
     ({ timeout, isPackage }) => number === 1 && !isPackage && /timeout unknown|unless its URL/.test(timeout),
   );
   return [
     accepted.length > 0 && `Accepted or dismissed: ${label(accepted.filter(({ path }) => path !== '.')) || count(accepted.length, 'gap')}`,
-    off.length > 0 && `Not checked: ${someOf(off, MAX_NAMED)} did not run`,
-    hidden.length > 0 && `Not followed: ${someOf(hidden, MAX_NAMED)}`,
+    off.length > 0 && `Did not run: ${someOf(off, MAX_NAMED)}`,
     unknown.length > 0 && `Timeout not known: ${someOf(unknown.map(({ name }) => name))}`,
   ].filter((text) => text !== false);
-}
-
-/** `PostgreSQL`, for a client whose calls were not found, unless other calls to that peer were. */
-function untracedPeer({ kind, path, line }: BlindSpot, { serviceDependencies }: Review): string | undefined {
-  if (kind !== 'untraced client') return undefined;
-  const peer = serviceDependencies.find(({ at }) => at.some((place) => place.path === path && place.line === line))?.peer;
-  return serviceDependencies.some((one) => one.peer === peer && one.calls > 0) ? undefined : peer;
 }

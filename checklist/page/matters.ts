@@ -6,11 +6,11 @@ import { faultUnder, lacksPractice, sitesIn } from '../judge/sections/faults.ts'
 import type { Matter } from '../model/guideline-verdict.ts';
 import type { Evidence, GuidelineReview, Review, SystemRisk } from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
-import { faultsOf, isSought, plainTitle } from './against.ts';
+import { faultsOf, isGap, plainTitle } from './against.ts';
 
 const KINDS: Readonly<Partial<Record<string, RiskKind>>> = riskKinds;
 
-/** The open problems, risks, drafts and missing practices. Hotspots are counted apart. */
+/** The open problems, risks, drafts and the missing practices that are gaps. Hotspots are counted apart. */
 export function openMatters(guideline: GuidelineReview, review: Review): readonly Matter[] {
   const faults = faultsOf(guideline, review);
   const ofWork = faults.flatMap(({ work: { kind, id, title, guidelines }, severity }): readonly Matter[] => {
@@ -27,7 +27,7 @@ export function openMatters(guideline: GuidelineReview, review: Review): readonl
     .map(({ id }): Matter => ({ kind: 'draft', id }));
   const practices = guideline.items.flatMap((item) =>
     review.systemRisks
-      .filter(({ id }) => isSought(item.id, id))
+      .filter(({ id }) => isGap(item.id, id))
       .flatMap((risk) => {
         const placeOf = placeFinder(risk.id, review);
         const lacking = sitesIn(item.evidence, risk).filter((site) => lacksPractice(site, risk));
@@ -46,7 +46,7 @@ export function closedMatters(guideline: GuidelineReview, { systemRisks, openWor
       if (dismissedBy === undefined || kind === undefined) return [];
       const isPractice = site.practice === true || (kind.practice === true && severity === kind.severity);
       if (!isPractice) return { kind: 'problem', id, title: kind.title, severity, dismissedBy };
-      return isSought(item.id, id) ? { kind: 'practice', id, dismissedBy } : [];
+      return isGap(item.id, id) ? { kind: 'practice', id, dismissedBy } : [];
     }),
   );
   const isListed = ({ id }: SystemRisk): boolean => openWork.some((work) => work.kind === 'problem' && work.id === id);

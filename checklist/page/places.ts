@@ -19,7 +19,7 @@ export interface FoundPlace extends Pick<QuestionPlace, 'id' | 'text' | 'at' | '
   readonly isBare?: boolean;
   readonly listedWith?: Worker['listedWith'] | undefined;
   /** A hotspot is settled with the items, before the page is built. */
-  readonly hotspot?: Settlement & Pick<ReviewedHotspot, 'cause'>;
+  readonly hotspot?: Settlement & Pick<ReviewedHotspot, 'cause' | 'stakes'>;
 }
 
 /** What stands at a hotspot's own line. */

@@ -8,6 +8,7 @@ import { lineKey, placeOf } from '../model/place.ts';
 import type { Evidence, PageProblem, ProblemPlace, QuestionPlace, Review, SystemRisk } from '../model/review.ts';
 import { placeKey } from '../judge/risks/risk-sites.ts';
 import { guidelineOfProblem } from '../judge/sections/contradictions.ts';
+import { moneyFirst } from './money-first.ts';
 import { isSameCode, SAME_FACT } from './same-fact.ts';
 
 const MAX_FIXES = 5;
@@ -60,7 +61,8 @@ function placesOf(
       ...(finding?.suppression && { ignored: true as const }),
     };
   });
-  return [...groupBy(rows, rowKey).values()].map((same) => {
+  const ordered = moneyFirst(rows, ({ finding }) => (finding?.unused ? undefined : finding?.stakes));
+  return [...groupBy(ordered, rowKey).values()].map((same) => {
     const [{ at, text, ignored, fix }] = same;
     const found = same.flatMap(({ finding }) => finding ?? []);
     const related = found.flatMap((finding) => finding.related).map(({ location, message, what = message }) => labelled(location, what));

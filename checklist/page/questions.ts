@@ -7,6 +7,7 @@ import { joinLines } from '../model/labelled-lines.ts';
 import { lineKey } from '../model/place.ts';
 import type { PageQuestion, Place, PlaceGroup, PlaceState, QuestionPlace, Review, ReviewProgress } from '../model/review.ts';
 import type { ListedRow } from '../judge/sections/inventory-rows.ts';
+import { moneyFirst } from './money-first.ts';
 import type { FoundPlace } from './places.ts';
 
 const STATES: Readonly<Record<Settlement['status'], PlaceState>> = {
@@ -19,14 +20,15 @@ const STATES: Readonly<Record<Settlement['status'], PlaceState>> = {
 const MIN_GROUP_SIZE = 3;
 const ID_LENGTH = 32;
 
-type PlaceWithCause = FoundPlace & Pick<ListedRow, 'cause'>;
+type PlaceWithCause = FoundPlace & Partial<Pick<ListedRow, 'cause' | 'stakes'>>;
 type AnsweredPlace = PlaceWithCause & { readonly answer: Settlement };
 
 export function questionsOf(
   found: readonly PlaceWithCause[],
   settlementOf: (id: string, at: Place) => Settlement,
 ): readonly PageQuestion[] {
-  const answered = found.map((place) => ({ ...place, answer: place.hotspot ?? settlementOf(place.id, place.at) }));
+  const ordered = moneyFirst(found, ({ stakes, hotspot }) => stakes ?? hotspot?.stakes);
+  const answered = ordered.map((place) => ({ ...place, answer: place.hotspot ?? settlementOf(place.id, place.at) }));
   const byQuestion = groupBy(answered, ({ kind, question }): string => question ?? QUESTION_OF_KIND[kind]);
   return Object.entries<QuestionDefinition>(pageQuestions).flatMap(([id, { guideline, question, noun, hint }]): PageQuestion | [] => {
     const places = joined(byQuestion.get(id) ?? []);

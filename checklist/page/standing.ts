@@ -4,9 +4,11 @@ import { count } from '../judge/checks/evidence.ts';
 import { pageQuestions, type QuestionDefinition } from '../guidelines/page-questions.ts';
 import type { GuidelineReview, InPlace, Review, Standing } from '../model/review.ts';
 import { reaches } from '../model/severity.ts';
-import { faultsOf, faultsText, hotspotsText, notSeenIn, reservations, type Fault } from './against.ts';
+import { briefFault, faultsOf, faultsText, firstFew, hotspotsIn, notSeenIn, reservations, type Fault } from './against.ts';
+import { knownOf } from './known.ts';
 import { closedMatters, openMatters } from './matters.ts';
 import { placeNamer, someOf, type PlaceNamer } from './naming.ts';
+import { whyUnchecked } from './unchecked.ts';
 
 /** Call it again whenever the open work changes. Without `inPlace`, each guideline keeps the credit that it has. */
 export function withStandings(review: Review, inPlace?: ReadonlyMap<number, readonly InPlace[]>): Review {
@@ -21,14 +23,14 @@ export function withStandings(review: Review, inPlace?: ReadonlyMap<number, read
 /** For the HTML page, in the order of the guidelines. */
 export function verdictBases(review: Review): readonly VerdictBasis[] {
   return review.guidelines.map((guideline) => ({
-    fixed: fixedGrounds(guideline, guideline.standing?.inPlace ?? []),
+    fixed: fixedGrounds(guideline, review),
     matters: [...openMatters(guideline, review), ...closedMatters(guideline, review)],
     behindRating: risksBehindRating(guideline, review),
   }));
 }
 
-function fixedGrounds({ verdict }: GuidelineReview, inPlace: readonly InPlace[]): VerdictBasis['fixed'] {
-  return { isProven: verdict === 'pass', hasSafeguard: inPlace.length > 0 };
+function fixedGrounds(guideline: GuidelineReview, review: Review): VerdictBasis['fixed'] {
+  return { isProven: guideline.verdict === 'pass', isUnchecked: whyUnchecked(guideline, review) !== undefined };
 }
 
 /** See `closedSince`, which cannot tell whether a rating of the same day came first unless the record tracks outcomes. */
@@ -62,32 +64,62 @@ function standingOf(guideline: GuidelineReview, inPlace: readonly InPlace[], rev
   const hotspots = places.filter(({ state }) => state === 'open').length;
   const matters = openMatters(guideline, review);
   const drafts = matters.filter(({ kind }) => kind === 'draft').length;
-  const grounds = groundsOf(matters, hotspots, fixedGrounds(guideline, inPlace));
+  const grounds = groundsOf(matters, hotspots, fixedGrounds(guideline, review));
   const verdict = VERDICTS[guidelineVerdict(grounds)].stored;
   const rating = ratingOf(guideline, review);
+  const asked = hotspotsIn(number, review, label);
   // Beside a fault, hotspots are only counted.
   const toJudge = [
-    hotspots > 0 && (grounds.hasFault ? count(hotspots, 'hotspot') : hotspotsText(number, review, label)),
+    hotspots > 0 &&
+      (grounds.hasFault
+        ? count(hotspots, 'hotspot')
+        : firstFew(
+            asked.map(({ text }) => text),
+            '; ',
+            'and',
+          )),
     drafts > 0 && count(drafts, 'draft risk'),
-  ].filter(Boolean);
-  const stated = [
+  ].filter((text) => text !== false);
+  const isUndecided = verdict === 'not decided';
+  const unchecked = isUndecided ? whyUnchecked(guideline, review) : undefined;
+  const reserved = isUndecided ? reservations(guideline, review, label) : [];
+  const judging = toJudge.length > 0 && `${verdict === 'to judge' && !rating ? '' : 'To judge: '}${toJudge.join('; ')}`;
+  const missing = notSeen.length > 0 && `Not seen: ${notSeen.map(({ text }) => text).join('; ')}`;
+  const against = [
+    unchecked?.text,
     faultsText(faults, number, review, label),
     minor.length > 0 && `Minor: ${grounds.hasFault ? count(minor.length, 'problem') : faultsText(minor, number, review, label)}`,
-    notSeen.length > 0 && `Not seen: ${notSeen.join('; ')}`,
-    toJudge.length > 0 && `${verdict === 'to judge' && !rating ? '' : 'To judge: '}${toJudge.join('; ')}`,
-  ];
-  const against = (verdict === 'not decided' ? reservations(guideline, review, label) : stated).filter(Boolean).join('. ');
-  const undecided = grounds.hasSafeguard ? 'no fault seen, but rules check only a part' : 'the code says nothing either way';
+    // What gives the verdict comes first.
+    ...(verdict === 'to judge' ? [judging, missing] : [...reserved, missing, judging]),
+  ]
+    .filter(Boolean)
+    .join('. ');
+  const [worst] = [...faults, ...minor];
+  const fact = [
+    worst && briefFault(worst, review),
+    verdict === 'to judge' && (asked[0]?.brief ?? toJudge[0]),
+    unchecked?.brief,
+    ...reserved,
+    notSeen[0] && `Not seen: ${notSeen[0].brief}`,
+    isUndecided && inPlace.length === 0 && knownOf(guideline, review),
+  ].find((text) => typeof text === 'string');
+  const silent =
+    fact?.replace(/^No /, 'no ') ??
+    (inPlace.length > 0 ? 'no fault seen, but rules check only a part' : 'the code says nothing either way');
   const named = (all: readonly Fault[]): NonNullable<Standing['faults']> => all.map(({ work: { kind, id } }) => ({ kind, id }));
   return {
     verdict,
     label: guidelineVerdict(grounds, rating?.rating),
-    reason: verdict === 'holds' ? whyItHolds(guideline, review) : against.replace(/^Not seen: /, '') || undecided,
+    reason:
+      verdict === 'holds'
+        ? whyItHolds(guideline, review)
+        : (verdict === 'not seen' ? against.replace(/^Not seen: /, '') : against) || silent,
     question: generalQuestion(number),
     ...(against !== '' && { against }),
+    ...(fact !== undefined && { fact }),
     ...(faults.length > 0 && { faults: named(faults) }),
     ...(minor.length > 0 && { minor: named(minor) }),
-    ...(notSeen.length > 0 && { notSeen }),
+    ...(notSeen.length > 0 && { notSeen: notSeen.map(({ text }) => text) }),
     ...(inPlace.length > 0 && { inPlace }),
     ...(rating && { rating }),
   };

@@ -1,7 +1,7 @@
 import { cures } from '../shared/advice/cures.ts';
 import { moneyExamples } from '../shared/advice/money-examples.ts';
 import { retryNotes } from '../shared/advice/retry-notes.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, fill, safeguarded, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { CheckThenAct, ClaimSite, Note } from '../../src/link/program-facts.ts';
 
 export type MessageId = 'status' | 'claim' | 'limit' | 'job';
@@ -74,7 +74,7 @@ function judge(site: CheckThenAct): SiteVerdict<MessageId> {
   const { kind, location, callee, field, read, test, movement, protection } = site;
   if (protection === 'possible')
     return unknown(location, { reason: 'a lock, condition, key or constraint was found, but may not stop a second run' });
-  if (protection !== 'none') return holds(location, PROTECTIONS[protection]);
+  if (protection !== 'none') return safeguarded(location, PROTECTIONS[protection]);
   const value = VALUES[movement.value];
   const related = [
     { location: read, message: `\`${field}\` is read here` },

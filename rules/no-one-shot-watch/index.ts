@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { defineRule } from '../shared/core/define-rule.ts';
+import { defineRule, safeguarded } from '../shared/core/define-rule.ts';
 import { judgeUsage } from '../shared/judges/usage.ts';
 
 export type MessageId = 'firesOnce' | 'endsOnClose' | 'endsOnError' | 'skipsChanges' | 'dropsIndex';
@@ -40,5 +40,5 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: (sites) => sites.watches.map((site) => judgeUsage(site, 'resumed', 'the watch is resumed, or the process exits')),
+  judge: (sites) => sites.watches.map((site) => judgeUsage(site, 'resumed', 'the watch is resumed, or the process exits', safeguarded)),
 });

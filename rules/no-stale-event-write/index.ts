@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { breaks, defineRule, holds, unknown } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, safeguarded, unknown } from '../shared/core/define-rule.ts';
 
 export type MessageId = 'subscription' | 'timedSubscription' | 'payment' | 'delivery';
 
@@ -33,7 +33,7 @@ export default defineRule<object, MessageId>({
   judge: (sites) =>
     (sites.eventWrites ?? []).map(({ location, kind, column, timeField, guard, related, canHoldRowLock }) => {
       if (typeof guard === 'object') return unknown(location, { reason: guard.doubt });
-      if (guard !== 'none') return holds(location, REASONS[guard]);
+      if (guard !== 'none') return safeguarded(location, REASONS[guard]);
       if (kind === 'subscription' && timeField !== undefined)
         return breaks(location, 'timedSubscription', { column, timeField }, { related });
       if (kind === 'subscription') {

@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { breaks, defineRule, holds } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, safeguarded } from '../shared/core/define-rule.ts';
 import type { Note } from '../../src/link/program-facts.ts';
 
 const SHARED_TIME: Note = { tag: 'shared time', inFix: true, text: 'Keep `Date.now()` for any time that leaves the process.' };
@@ -32,7 +32,7 @@ export default defineRule<object, MessageId>({
   },
   judge: ({ timeLimits }) =>
     timeLimits.map(({ location, clock, ends, start }) => {
-      if (clock === 'monotonic') return holds(location, 'measured with a monotonic clock');
+      if (clock === 'monotonic') return safeguarded(location, 'measured with a monotonic clock');
       return breaks(location, ends, {}, { notes: [SHARED_TIME], related: [{ location: start, message: 'the measurement starts here' }] });
     }),
 });

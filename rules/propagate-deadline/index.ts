@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { breaks, defineRule, fill, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, fill, safeguarded, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { DeadlineHandOff } from '../../src/link/program-facts.ts';
 
 type MessageId = 'signal' | 'time';
@@ -36,7 +36,7 @@ function judgeHandOff(handOff: DeadlineHandOff): SiteVerdict<MessageId> {
   const data = { callee, given, library: library?.title ?? 'this project', advice: fixFor(handOff) };
   switch (passed.kind) {
     case 'yes':
-      return holds(location, `it gets ${given}`);
+      return safeguarded(location, `it gets ${given}`);
     case 'unknown':
       return unknown(location, passed);
     case 'no':

@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { defineRule } from '../shared/core/define-rule.ts';
+import { defineRule, safeguarded } from '../shared/core/define-rule.ts';
 import { judgeUsage } from '../shared/judges/usage.ts';
 
 export type MessageId = 'noExpiry' | 'notRemoved' | 'hooksDisabled';
@@ -30,5 +30,5 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: (sites) => sites.registrations.map((site) => judgeUsage(site, 'removed', 'the instance is removed on SIGTERM')),
+  judge: (sites) => sites.registrations.map((site) => judgeUsage(site, 'removed', 'the instance is removed on SIGTERM', safeguarded)),
 });

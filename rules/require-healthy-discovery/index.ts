@@ -1,4 +1,4 @@
-import { defineRule } from '../shared/core/define-rule.ts';
+import { defineRule, safeguarded } from '../shared/core/define-rule.ts';
 import { judgeUsage } from '../shared/judges/usage.ts';
 
 export type MessageId = 'unfiltered';
@@ -19,5 +19,5 @@ export default defineRule<object, MessageId>({
     },
   },
   options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
-  judge: (sites) => sites.instanceLookups.map((site) => judgeUsage(site, 'healthy', 'failing instances are left out')),
+  judge: (sites) => sites.instanceLookups.map((site) => judgeUsage(site, 'healthy', 'failing instances are left out', safeguarded)),
 });

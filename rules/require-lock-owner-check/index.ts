@@ -1,5 +1,5 @@
 import { cures } from '../shared/advice/cures.ts';
-import { breaks, defineRule, holds, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
+import { breaks, defineRule, safeguarded, unknown, type SiteVerdict } from '../shared/core/define-rule.ts';
 import type { LibraryRef, LockAcquisition, LockRelease, TwoStepLock } from '../../src/link/program-facts.ts';
 import { isKv } from '../shared/judges/kv-locks.ts';
 
@@ -65,7 +65,7 @@ function atomicStepOf({ id, module, version }: LibraryRef): string {
 function judgeRelease({ location, owner, what, library, related, elects, neverExpires }: LockRelease): SiteVerdict<MessageId> {
   switch (owner.kind) {
     case 'checked':
-      return holds(location, 'the owner is checked atomically');
+      return safeguarded(location, 'the owner is checked atomically');
     case 'unknown':
       return unknown(location, owner);
     case 'unchecked':
@@ -90,7 +90,7 @@ function judgeLock(
   if (unseen === true) return [unknown(location, { reason: 'the code that releases the lock could not be resolved' })];
   if (ownerChecked !== true || release.kind === 'never' || release.kind === 'unknown') return [];
   const isJudged = releases.some(({ related }) => related.some(({ location: { start } }) => start.offset === location.start.offset));
-  return isJudged ? [] : [holds(location, `${library.title} checks the owner on release`)];
+  return isJudged ? [] : [safeguarded(location, `${library.title} checks the owner on release`)];
 }
 
 function judgeTwoSteps({ freed, library, location }: TwoStepLock): readonly SiteVerdict<MessageId>[] {

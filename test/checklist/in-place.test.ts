@@ -31,15 +31,14 @@ function edited(file: string, from: string | RegExp, to: string): Record<string,
 }
 
 describe('a well-built service', () => {
-  it('fails no guideline, and has credit in eight rows', async () => {
+  it('fails no guideline, and has credit in seven rows', async () => {
     const review = await reviewOf(FILES);
     expect(violations('review', review)).toEqual([]);
     expect(review.openWork).toEqual([]);
     expect(review.guidelines.map(({ standing }) => standing.label).join()).not.toMatch(/Fails|Has gaps/);
-    expect(review.guidelines.flatMap(({ number, standing }) => (standing.inPlace ? number : []))).toEqual([1, 2, 3, 5, 7, 8, 9, 10]);
+    expect(review.guidelines.flatMap(({ number, standing }) => (standing.inPlace ? number : []))).toEqual([1, 2, 3, 5, 7, 9, 10]);
     expect(saidBy(review)).toEqual([
       'timeouts on PostgreSQL and bank.example',
-      'TLS to PostgreSQL and bank.example',
       'a circuit breaker on bank.example',
       'a retry limit at bank.ts:9',
       'backoff at bank.ts:9 and 1 more',
@@ -48,11 +47,8 @@ describe('a well-built service', () => {
       'a readiness probe that can fail in payouts',
       'a liveness probe without dependencies in payouts',
       'a pause before shutdown in payouts',
-      'an address from the environment for PostgreSQL and bank.example',
       'an expiry on the lock at worker.ts:22',
       'a fenced or conditional write at worker.ts:17',
-      'one timeout setting for the calls to PostgreSQL',
-      'a health route in payouts',
       'a shutdown handler in payouts',
       'a memory limit in payouts',
       'several replicas in payouts',
@@ -63,8 +59,6 @@ describe('a well-built service', () => {
   it.each<[RegExp, string, string | RegExp, string]>([
     [/timeouts on .*bank/, 'src/bank.ts', 'signal: AbortSignal.timeout(3000),', ''],
     [/timeout.*PostgreSQL/, 'src/db.ts', /statement_timeout: 2000,\s+query_timeout: 3000,/, ''],
-    [/TLS to .*bank/, 'k8s/payouts.yaml', 'https://bank', 'http://bank'],
-    [/TLS to .*PostgreSQL/, 'src/db.ts', 'rejectUnauthorized: true', 'rejectUnauthorized: false'],
     [/circuit breaker/, 'src/bank.ts', 'retries, breaker, ', 'retries, '],
     [/retry limit/, 'src/bank.ts', 'maxAttempts: 2, ', ''],
     [/(?:backoff|jitter) at bank/, 'src/bank.ts', /, backoff: new ExponentialBackoff\(.+?\)/, ''],
@@ -75,10 +69,8 @@ describe('a well-built service', () => {
     [/readiness/, 'src/main.ts', "await pool.query('SELECT 1');", ''],
     [/liveness/, 'k8s/payouts.yaml', 'path: /livez', 'path: /readyz'],
     [/pause before shutdown/, 'k8s/payouts.yaml', /lifecycle.+/, ''],
-    [/environment for .*bank/, 'src/bank.ts', '${process.env.BANK_URL}', 'https://bank.example'],
     [/expiry on the lock/, 'src/worker.ts', ' AND lease_until <= now()', ' AND lease_until IS NULL'],
     [/fenced/, 'src/worker.ts', ' AND fence = $2', ''],
-    [/health route/, 'src/main.ts', /app.get\('\/livez'[^]+?\n\}\);/, ''],
     [/shutdown handler/, 'src/main.ts', /process.once[^]+/, ''],
     [/shutdown handler/, 'src/main.ts', 'stop.abort();', 'process.exit(0);'],
     [/memory limit/, 'k8s/payouts.yaml', ', limits: { memory: 256Mi }', ''],
@@ -100,6 +92,10 @@ describe('a dependency has no credit for timeouts', () => {
       expect(timeouts(await reviewOf(withRoute(`fetch(\`\${process.env.BANK_URL}/rate\`, ${options})`)))).toBe('on PostgreSQL');
   });
 
+  it('if only the call that asks for its health lacks one', async () => {
+    expect(timeouts(await reviewOf(withRoute('fetch(`${process.env.BANK_URL}/health`)')))).toBe('on PostgreSQL');
+  });
+
   it('if the rule is off', async () => {
     expect(
       timeouts(await reviewOf({ ...FILES, 'fallacies.config.json': JSON.stringify({ rules: { 'require-timeout': 'off' } }) })),
@@ -112,14 +108,16 @@ describe('a dependency has no credit for timeouts', () => {
   });
 });
 
-it('names the service that has a timeout, where another calls the same dependency without', async () => {
+it.each([
+  ['globalThis.options', ['timeouts on rates.example.com (from shop)']],
+  ['{}', []],
+])('where another service calls the same dependency with %s, credits %j', async (other, credits) => {
   const service = (name: string, options: string) => ({
     [`${name}/package.json`]: JSON.stringify({ name, scripts: { start: 'node main.js' }, dependencies: { express: '5' } }),
     [`${name}/main.js`]: `require('express')().get('/', () => fetch('https://rates.example.com', ${options})).listen(80);`,
   });
-  const review = await reviewOf({ ...service('shop', '{ signal: AbortSignal.timeout(900) }'), ...service('till', '{}') });
-  expect(saidBy(review)).toContain('timeouts on rates.example.com (from shop)');
-  expect(review.guidelines[0].standing.reason).toMatch(/^No timeout on some calls to rates\.example\.com/);
+  const review = await reviewOf({ ...service('shop', '{ signal: AbortSignal.timeout(900) }'), ...service('till', other) });
+  expect(saidBy(review)).toEqual(credits);
 });
 
 const read = (file: string): string => readFileSync(path.join(REPOSITORY, file), 'utf8');
@@ -131,7 +129,6 @@ it.each<[string, string, string?]>([
   ['passed-deadline', 'propagate-deadline'],
   ['bounded-fanout', 'no-unbounded-fanout'],
   ['batches', 'no-remote-call-in-loop', 'orders.ts'],
-  ['local-transaction', 'no-remote-call-in-transaction'],
   ['late-ack', 'no-early-ack'],
   ['outbox', 'no-dual-write', 'orders.ts'],
   ['store-clock', 'no-wall-clock-lease', 'harmless.ts'],
@@ -165,10 +162,6 @@ const bucket = (options: string) =>
   loading(
     `import { S3 } from '@aws-sdk/client-s3';\nconst s3 = new S3({ ${options} });\nconst load = () => s3.getObject({ Bucket: 'a', Key: 'b' });`,
   );
-const kafka = (call: string) =>
-  loading(
-    `import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [process.env.BROKER] }).producer();\nconst load = () => ${call};`,
-  );
 const schedule = (options: string) =>
   loading(
     `import cron from 'node-cron';\nconst load = () => fetch('https://mail.acme.io/send', { method: 'POST' });\ncron.schedule('0 * * * *', load, { ${options} });`,
@@ -179,7 +172,6 @@ const locking = (lock: string) =>
 const REDRIVE = { RedrivePolicy: { deadLetterTargetArn: 'arn:aws:sqs:eu-west-1:1:dead', maxReceiveCount: 5 } };
 
 it.each([
-  ['default-timeout', kafka("producer.send({ topic: 'a', messages: [] })"), kafka("fetch('https://a.acme.io')")],
   ['bulkhead', limited('5'), limited('Infinity')],
   ['retry-budget', budgeted('left-- > 0'), budgeted('left > 0')],
   ['dead-letters', sam(REDRIVE), sam({})],
@@ -197,35 +189,32 @@ it.each([
   expect(await idsIn(wrong)).not.toContain(id);
 });
 
-it.each([
-  ['process.env.REDIS_URL', true],
-  ["process.env.REDIS_URL ?? 'redis://localhost'", true],
-  ['{ host: process.env.REDIS_HOST, port: 6379 }', true],
-  ['', false],
-  ['globalThis.address', false],
-  ["{ host: 'localhost', password: process.env.REDIS_PASSWORD }", false],
-  ['`redis://:${process.env.REDIS_PASSWORD}@localhost`', false],
-  ['`${process.env.SCHEME}://localhost`', false],
-  ["process.env.REDIS_URL), stock = fetch('http://10.2.0.7:8080/stock'", false],
-  ["process.env.REDIS_URL), other = new Redis('redis://localhost'", false],
-])('takes the address of new Redis(%s) to come from the environment: %s', async (address, isCredited) => {
-  const code = `import Redis from 'ioredis';\nconst redis = new Redis(${address});\nconst load = () => [redis.get('a'), other.get('b')];`;
-  expect((await idsIn(loading(code))).includes('configured-address')).toBe(isCredited);
+it('gives no credit for the default timeout of a library', async () => {
+  const code = `import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [process.env.BROKER] }).producer();
+    const load = () => producer.send({ topic: 'a', messages: [] });`;
+  expect((await idsIn(loading(code))).join()).not.toContain('timeout');
 });
 
 it.each([
-  ['process.env.DB_HOST', true],
-  ["'localhost'", false],
-  ['globalThis.host', false],
-])("takes the host %s for the address of Sequelize, and not the database's name", async (host, isCredited) => {
-  const code = `import { Sequelize } from 'sequelize';\nconst { DB_NAME, DB_USER, DB_PASSWORD } = process.env;
-    const db = new Sequelize(DB_NAME, DB_USER, DB_PASSWORD, { dialect: 'postgres', host: ${host} }), load = () => db.query('SELECT 1');`;
-  expect((await idsIn(loading(code))).includes('configured-address')).toBe(isCredited);
+  ['users', 'limit(() => send(user))', true],
+  ['users', 'send(user)', false],
+  ['batch', 'send(user)', false],
+])('credits a bound on concurrent calls over %s for %s: %s', async (list, call, isCredited) => {
+  const code = `import pLimit from 'p-limit';\nconst limit = pLimit(5), send = (user) => ${SEND};
+    const notify = (${list}) => Promise.all(${list}.map((user) => ${call})), load = (req) => notify(req.body.ids);`;
+  expect((await idsIn(loading(code))).includes('bounded-fanout')).toBe(isCredited);
 });
 
-it('takes the key of a vendor for no address', async () => {
-  const code = `import Stripe from 'stripe';\nconst stripe = new Stripe(process.env.STRIPE_KEY), load = () => stripe.customers.list();`;
-  expect(await idsIn(loading(code))).not.toContain('configured-address');
+it('names the retry of a payment before another', async () => {
+  const retried = (call) => `pRetry(() => ${call}, { retries: 3 })`;
+  const review = await reviewOf(
+    loading(`import Stripe from 'stripe';\nimport pRetry from 'p-retry';\nconst stripe = new Stripe(process.env.KEY);
+      const note = (id) => ${retried("fetch('https://mail.acme.io/send', { method: 'POST', headers: { 'Idempotency-Key': id } })")};
+      const pay = (id) => ${retried('stripe.charges.create({ amount: 1 }, { idempotencyKey: id })')};
+      const load = (req) => note(req.body.id).then(() => pay(req.body.id));`),
+  );
+  const [first, second] = creditsOf(review).find(({ id }) => id === 'idempotency-key').places;
+  expect(first.line).toBe(second.line + 1);
 });
 
 it('credits no late acknowledgement beside an early one', async () => {

@@ -17,7 +17,7 @@ import { seatShop } from '../support/seat-shop.ts';
 
 const BEFORE_BACKTICKS = HOSTILE_NAMES.slice(0, 3).join(' ');
 /** A reviewer's text may have bold and italics, but none of these. */
-const ACTIVE = 'img, [onerror], :not(#rules *):is(a:not([href^="#"], [href*="#L"], [href*="/rules/"]))';
+const ACTIVE = 'img, [onerror], :not(#rules *):is(a:not([href^="#"], [href*="#L"], [href*="/rules/"], [href$="/engineering-guidelines/"]))';
 const INJECTED = `${ACTIVE}, em:text-is("i"), strong:text-is("b")`;
 const MERMAID = createRequire(import.meta.url).resolve('@mermaid-js/tiny');
 const report = async (format: string, root = DEMO) => (await fallacies(root, 'review', '--date', DEMO_DATE, '--format', format)).stdout;
@@ -114,7 +114,7 @@ describe('the HTML report', () => {
     }
     expect(visited.size).toBe(10);
     expect(await page.locator('#tally-8').innerText()).toBe('With your answers: nothing open.');
-    expect(await page.innerText('#verdict-8')).toBe('No fault found');
+    expect(await page.innerText('#verdict-8')).toBe('For the team');
     await page.getByRole('button', { name: 'Next hotspot' }).press('Enter');
     expect(await page.locator('#decision :focus').count()).toBe(1);
   });
@@ -146,7 +146,7 @@ describe('the HTML report', () => {
   it('gives a row the verdict of its answers: a rating, a gap or a fault', async () => {
     const page = await open(await blankHtml());
     const row = async (number: number) => (await page.locator(`#row-${number} td:nth-child(2)`).innerText()).replace(/\s+/g, ' ').trim();
-    expect([await row(2), await row(5)]).toEqual(['Has gaps', 'Fails']);
+    expect([await row(2), await row(5)]).toEqual(['For the team', 'Fails']);
     await page.locator('#g2').getByLabel('Partly', { exact: true }).check();
     expect(await row(2)).toBe('Partly met (by you)');
     expect(await page.innerText('#row-2')).toContain('Not seen: a circuit breaker');
@@ -390,7 +390,9 @@ describe('the HTML report', () => {
       },
     );
     expect(await page.locator('#services').innerText()).toContain(HOSTILE_NAMES[0]);
-    expect(await page.locator('img, [onerror], a[href]:not([href^="#"], [href*="#L"])').count()).toBe(0);
+    expect(await page.locator('img, [onerror], a[href]:not([href^="#"], [href*="#L"], [href$="/engineering-guidelines/"])').count()).toBe(
+      0,
+    );
     expect(await page.locator('script:not([type="application/json"])').count()).toBe(1);
   });
 });
@@ -452,7 +454,11 @@ describe('the Markdown report, rendered with Mermaid', () => {
   it('keeps hostile names as text', async () => {
     const page = await render(toMarkdown(withHostileText(review), { evidence: true }));
     expect(await page.locator('.nodeLabel').allTextContents()).toEqual(HOSTILE_NAMES);
-    expect(await page.locator('img, [onerror], svg a, a:not([href^="#"], [href*="#L"]), .nodeLabel p *').count()).toBe(0);
+    expect(
+      await page
+        .locator('img, [onerror], svg a, a:not([href^="#"], [href*="#L"], [href$="/engineering-guidelines/"]), .nodeLabel p *')
+        .count(),
+    ).toBe(0);
   });
 });
 

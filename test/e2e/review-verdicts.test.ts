@@ -42,7 +42,8 @@ it.each([
     1,
     'Fails',
   ],
-  ['a reopened practice is a gap', [['no-breaker', '--dismiss', 'The mesh has one']], 'dismissal', 'Reopen', 2, 'Has gaps'],
+  ['a reopened breaker is no gap', [['no-breaker', '--dismiss', 'The mesh has one']], 'dismissal', 'Reopen', 2, 'For the team'],
+  ['a reopened shutdown handler is one', [['no-drain', '--dismiss', 'The mesh drains']], 'dismissal', 'Reopen', 9, 'Has gaps'],
   [
     'a fix outdates the rating that rests on it',
     [

@@ -1,3 +1,4 @@
+import { attribution } from '../../guidelines/attribution.ts';
 import type { CitedLines, Review } from '../../model/review.ts';
 import { checklistTitle } from '../text-page/verdicts.ts';
 import { hasConclusion } from '../conclusion.ts';
@@ -20,7 +21,6 @@ import { ruleExplanations } from './rule-pages.ts';
 const REDACTED = 'The code shows … in place of comments and of values that could be credentials; review --no-redact shows more.';
 const NOT_REDACTED =
   'Written with --no-redact: the code shows comments and strings. Only what looks like a secret is masked, so share this page as you would the source.';
-const GUIDE = 'The ten guidelines are those of Part 2.7 of a guide to distributed systems.';
 const LINKED_SECTIONS = ['doc-agenda', 'doc-system', 'doc-decisions', 'doc-checklist', 'doc-record'];
 
 /** Assembles the HTML report. It can be read without the script. */
@@ -50,7 +50,7 @@ export function htmlDocument(review: Review, sources: HtmlSources, { evidence = 
       code.data(),
       form.data(),
     ],
-    footer: [GUIDE, sources.isRedacted && ` ${REDACTED}`],
+    footer: [...attribution((words, href) => h('a', { href, rel: 'noreferrer' }, words)), sources.isRedacted && ` ${REDACTED}`],
     script: SCRIPT,
   });
 }

@@ -1,80 +1,115 @@
-/** The first screen of the checklist page, for a terminal. Each part has a limit, so that it fits whatever the repository holds. */
+/** The first screen of the checklist page, for a terminal. It has one fact to a line, in fixed columns, and cuts no text. */
 import type { AgendaEntry, Review } from '../../model/review.ts';
 import { visible } from '../../../src/base/visible.ts';
-import { clipEnd, clipStart, columnsOf } from '../../../src/report/clip.ts';
+import { incompleteClause } from '../../../src/report/incomplete.ts';
+import { count } from '../../../src/report/markdown-text.ts';
 import { createPalette, type Palette } from '../../../src/report/palette.ts';
+import { oneLine } from '../../../src/report/sentences.ts';
+import { wrap } from '../../../src/report/wrap.ts';
 import { changeCounts } from '../changes.ts';
 import { hasConclusion } from '../conclusion.ts';
+import { commitOf, subjectOf } from '../heading.ts';
+import { hotspotsText, openHotspots, ratedText, workText } from '../html/layout/tally.ts';
 import { outcomePhrase, sinceSentence } from '../outcome.ts';
 import { capitalised, placeLabel } from '../phrases.ts';
-import { oneLine } from '../../../src/report/sentences.ts';
 import { spaced } from '../prose.ts';
 import { commandFor, scopeNote } from '../record-scope.ts';
 import { riskMarks } from '../risk-items.ts';
 import { terminalMarkup } from '../terminal-markup.ts';
-import { bylineOf } from './page.ts';
 import { finishedNotes } from './triage.ts';
-import { incompleteLine, notFollowedLine } from './unseen.ts';
-import { linesOf, verdictLines } from './verdict-lines.ts';
-import { checklistTitle } from './verdicts.ts';
-import { glancesOf, hasProgress, progressCounts, workFor, workOf, workSentence, workTitle, type Work } from './work.ts';
+import { COMPLETE_IT, notFollowed } from './unseen.ts';
+import { briefVerdictLines, hanging, TITLE_COLUMN, WIDE, withNote } from './verdict-lines.ts';
+import { glancesOf, hasProgress, totalOf, workFor, workOf, workSentence, workTitle, type Work } from './work.ts';
 
-const MAX_LINES = 40;
 const USUAL_WIDTH = 80;
-/** "Start here" keeps this many entries, even if a verdict's reason is then cut. */
-const MIN_ENTRIES = 3;
-/** That of ` 1 Critical  `. */
-const ENTRY_INDENT = 13;
-const MIN_PLACE_WIDTH = 24;
+/** In a wider terminal, the eye would lose the counts at the right edge. */
+const MAX_WIDTH = 120;
+const ENTRIES = 3;
+const NAMED_FILES = 3;
+/** The entries of "Start here" begin here, behind their severity. */
+const ENTRY_COLUMN = 10;
 const COLOURS = { critical: 'red', high: 'red', medium: 'yellow', low: 'dim' } as const;
 const PLAIN = terminalMarkup(createPalette(false), undefined);
 const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs.';
 
 /** `given` has the further arguments that give this review again. */
-export function briefPage(review: Review, given: string | undefined, palette: Palette, width: number = USUAL_WIDTH): string {
-  const { bold, dim, yellow, cyan } = palette;
-  const fit = (text: string, limit: number): readonly string[] => linesOf(visible(oneLine(text)), limit, width);
-  const progress = hasProgress(review) && `${progressCounts(review)}, ${outcomePhrase(review)}.`;
-  const notices = [review.nothingFound, sinceSentence(review), review.changes && changeCounts(review.changes), scopeNote(review, PLAIN)];
-  const top = [
-    ...fit(checklistTitle(review), 1).map(bold),
-    ...fit(bylineOf(review).replace('static analysis by ', ''), 1).map(dim),
-    ...fit(incompleteLine(review, PLAIN), 2).map(palette.red),
-    ...fit(spaced(workSentence(review), ...finishedNotes(review), progress), 3),
-    ...fit(spaced(...notices), 3).map(yellow),
-  ];
+export function briefPage(review: Review, given: string | undefined, palette: Palette, columns: number = USUAL_WIDTH): string {
+  const width = Math.min(columns, MAX_WIDTH);
+  const gaps = notFollowed(review, PLAIN);
   const page = hasConclusion(review) ? "The full page, with the reviewer's conclusion:" : 'The full page:';
-  const bottom = [
-    ...fit(notFollowedLine(review, PLAIN, 1), 3).map(yellow),
-    ...fit(LIMITS, 1).map(dim),
-    ...fit(spaced(page, commandFor(review, 'review'), given, '-o review.html'), 2).map(cyan),
+  const command = visible(spaced(commandFor(review, 'review'), given, '-o review.html'));
+  const closing = [
+    ...hanging('', 0, gaps ? [palette.yellow(`Not followed: ${gaps.words}`), gaps.step] : [palette.dim(LIMITS)], width),
+    // A command stays on one line, so that it can be copied.
+    `${wrap(page, width)}${page.length + command.length < width ? ' ' : '\n'}${palette.cyan(command)}`,
   ];
-  const room = MAX_LINES - top.length - bottom.length;
-  const entries = Math.min(review.pageAgenda.length, MIN_ENTRIES);
-  const leastAgenda = entries > 0 ? entries + 1 : 0;
-  const rows = verdictLines(glancesOf(review), palette, width, room - leastAgenda);
-  // The blank lines between the parts go before any text is cut.
-  const gaps = Math.max(0, Math.min(room - leastAgenda - rows.length, entries > 0 ? 3 : 2));
-  const parts = [top, rows, agendaLines(review, room - rows.length - gaps, palette, width), bottom].filter(({ length }) => length > 0);
-  return `${parts.flatMap((part, index) => (index < gaps ? [...part, ''] : part)).join('\n')}\n`;
+  const parts = [
+    headLines(review, palette, width),
+    noticeLines(review, palette, width),
+    briefVerdictLines(glancesOf(review), palette, width),
+    agendaLines(review, palette, width),
+    closing,
+  ];
+  return `${parts.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }
 
-/** At most `room` lines, with the heading. */
-function agendaLines(review: Review, room: number, palette: Palette, width: number): readonly string[] {
-  const { pageAgenda } = review;
-  if (pageAgenda.length === 0) return [];
+function headLines(review: Review, { bold, dim }: Palette, width: number): readonly string[] {
+  const { services, looked, date } = review;
+  const { length } = services.filter(({ analysed, kind }) => analysed && kind !== 'unassigned');
+  const files = looked.files.reduce((sum, { context, judged }) => sum + (looked.contexts.includes(context) ? judged : 0), 0);
+  const title = bold(`Design review: ${visible(oneLine(subjectOf(review)))}`);
+  const age = [date, commitOf(review)].filter(Boolean).join(', ');
+  return [
+    ...withNote('', 0, title, dim(`${count(length, 'service')}, ${count(files, 'file')}`), width),
+    ...hanging('', 0, [dim(age)], width),
+  ];
+}
+
+/** What the verdicts rest on, each under a label in the column of the verdicts. */
+function noticeLines(review: Review, { red, yellow, bold }: Palette, width: number): readonly string[] {
+  const { changes, nothingFound, looked } = review;
+  const { notCheckedInFull: paths = [] } = looked;
+  const more = paths.length > NAMED_FILES && `and ${paths.length - NAMED_FILES} more`;
+  const notice = (label: string, ...texts: readonly (string | false | undefined)[]): readonly string[] =>
+    hanging(
+      label,
+      TITLE_COLUMN,
+      texts.map((text) => visible(oneLine(spaced(text)))),
+      width,
+    );
+  const incomplete = [incompleteClause({ paths }), ...paths.slice(0, NAMED_FILES), more, COMPLETE_IT.replaceAll('`', '')];
+  return [
+    ...(paths.length > 0 ? notice(red('✖ Incomplete'), ...incomplete) : []),
+    ...notice(yellow('▲ Little was seen'), nothingFound),
+    ...notice(
+      bold('  Ratings'),
+      hasProgress(review) && `${ratedText(glancesOf(review).map(({ rating }) => rating))}, ${outcomePhrase(review)}`,
+    ),
+    ...notice(bold('  Changes'), sinceSentence(review), changes && changeCounts(changes), ...finishedNotes(review)),
+    ...notice(bold('  Scope'), scopeNote(review, PLAIN)),
+  ];
+}
+
+function agendaLines(review: Review, palette: Palette, width: number): readonly string[] {
+  if (review.pageAgenda.length === 0) return hanging('', 0, [workSentence(review)], width);
   const work = workOf(review);
-  const shown = pageAgenda.slice(0, Math.max(1, room - 1));
-  const extent = shown.length < pageAgenda.length && palette.dim(`(the first ${shown.length} of ${pageAgenda.length})`);
-  const legend = shown.some(({ kind }) => kind === 'place') && palette.dim('(hotspot: code to judge)');
-  const entries = shown.map((entry, index) => entryLine(entry, index + 1, workFor(entry, work), palette, width - ENTRY_INDENT));
-  return [spaced(palette.bold('Start here'), extent, legend), ...entries];
+  const total = totalOf(review);
+  const counts = [workText(total).replace(/ open$/, ''), openHotspots(total) > 0 && hotspotsText(total)].filter(Boolean).join(', ');
+  return [
+    ...withNote('', 0, palette.bold('Start here'), palette.dim(counts), width),
+    ...review.pageAgenda.slice(0, ENTRIES).flatMap((entry) => entryLines(entry, workFor(entry, work), palette, width)),
+  ];
 }
 
-function entryLine(entry: AgendaEntry, number: number, work: Work | undefined, palette: Palette, width: number): string {
-  const label = `${String(number).padStart(2)} ${capitalised(work?.severity ?? 'hotspot')}`.padEnd(ENTRY_INDENT);
-  const title = oneLine(work ? spaced(riskMarks(work.risk, PLAIN), workTitle(work, PLAIN)) : visible(entry.title.replaceAll('`', '')));
-  const places = visible(oneLine(placeLabel(entry.at))) + (work && work.count > 1 ? ` +${work.count - 1}` : '');
-  const where = clipStart(places, Math.max(Math.min(MIN_PLACE_WIDTH, width / 2), width - columnsOf(title) - 2));
-  return `${palette[work ? COLOURS[work.severity] : 'blue'](label)}${clipEnd(title, width - columnsOf(where) - 2)}  ${palette.dim(where)}`;
+function entryLines(entry: AgendaEntry, work: Work | undefined, palette: Palette, width: number): readonly string[] {
+  const plain = (text: string): string => visible(oneLine(text.replaceAll('`', '')));
+  const label = palette[work ? COLOURS[work.severity] : 'blue'](capitalised(work?.severity ?? 'hotspot'));
+  const title = work ? oneLine(spaced(riskMarks(work.risk, PLAIN), workTitle(work, PLAIN))) : plain(entry.title);
+  const sentence = width >= WIDE && work?.kind === 'problem' ? plain(entry.text) : '';
+  return [
+    ...withNote(label, ENTRY_COLUMN, palette.bold(title), palette.dim(count(work?.count ?? 1, 'place')), width),
+    ...hanging('', ENTRY_COLUMN, [sentence], width),
+    // A path is never broken, so that it can be clicked.
+    ' '.repeat(ENTRY_COLUMN) + palette.cyan(visible(oneLine(placeLabel(entry.at)))),
+  ];
 }

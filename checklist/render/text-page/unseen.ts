@@ -1,7 +1,8 @@
 /** What the analysis did not see. */
 import type { BlindSpot, Review, ServiceDependency } from '../../model/review.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
-import { IGNORED_CLIENT, MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
+import { MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
+import { stepFor } from '../../page/unchecked.ts';
 import { incompleteClause } from '../../../src/report/incomplete.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { type Markup } from '../markup.ts';
@@ -12,7 +13,8 @@ import { withCodeSpans } from '../../../src/report/code-spans.ts';
 const MAX_NAMED = 4;
 const MAX_LISTED = 8;
 const VISIBLE_GAPS = 2;
-const READ_IT = 'Read that code yourself: the verdicts may lack what it does.';
+export const COMPLETE_IT = 'Mend what the warnings name, or list it in the `ignore` setting.';
+const READ_IT = 'Read that code yourself: the verdicts may lack what it does';
 const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs, and all calls through libraries that it does not know.';
 
 /** A gap in the project's own code reaches the top of the page at this size. */
@@ -80,43 +82,48 @@ function mainGaps(review: Review, { text, code }: Markup): readonly (readonly [s
 }
 
 /** For the very top of every format. Empty if each file was checked in full. */
-export function incompleteLine({ looked: { notCheckedInFull: paths = [] } }: Review, { strong, code }: Markup): string {
+export function incompleteLine({ looked: { notCheckedInFull: paths = [] } }: Review, markup: Markup): string {
   if (paths.length === 0) return '';
-  const step = `Mend what the warnings name, or list it in the ${code('ignore')} setting.`;
-  return `${strong('Incomplete:')} ${incompleteClause({ paths })}: ${firstOf(paths.map(code), MAX_LISTED)}. ${step}`;
+  const files = firstOf(paths.map(markup.code), MAX_LISTED);
+  return `${markup.strong('Incomplete:')} ${incompleteClause({ paths })}: ${files}. ${withCodeSpans(COMPLETE_IT, markup)}`;
 }
 
-/** What the user can do about a gap. */
-function stepFor(spot: BlindSpot | undefined, { code }: Markup): string {
-  const command = `fallacies explain ${spot?.package ?? ''}`;
-  if (spot?.package !== undefined && spot.reason.endsWith(command)) return `Run ${code(command)} to describe its calls.`;
-  if (spot?.kind === IGNORED_CLIENT) return `Describe its calls under ${code('clients')} in the settings.`;
-  if (spot?.kind === 'unreached code') return `If a service runs them, list its entry file in the ${code('services')} setting.`;
-  if (spot?.kind === MANY_UNRESOLVED_IMPORTS) return `Generate the missing code, or map its imports with ${code('paths')} in a tsconfig.`;
-  return READ_IT;
+/** For the top of the page: the gaps, and a step for the largest. Empty if there is nothing. */
+export function notFollowedLine(review: Review, markup: Markup): string {
+  const gaps = notFollowed(
+    review,
+    markup,
+    (spots) =>
+      ` (${firstOf(
+        spots.map((spot) => where(spot, markup)),
+        MAX_NAMED,
+      )})`,
+  );
+  return gaps ? `${markup.strong('Not followed:')} ${gaps.words}. ${gaps.step}` : '';
 }
 
-/** For the top of the page: the gaps, of which it names `limit` of each kind, and a step for the largest. Empty if there is nothing. */
-export function notFollowedLine(review: Review, markup: Markup, limit: number = MAX_NAMED): string {
-  const { text, strong } = markup;
+/** `placed` gives what follows the name of a gap. */
+export function notFollowed(
+  review: Review,
+  markup: Markup,
+  placed: (spots: readonly BlindSpot[]) => string = () => '',
+): { readonly words: string; readonly step: string } | undefined {
   const lost = lostRoutes(review);
   const routes = lost.reduce((sum, spot) => sum + (spot.routes?.unfollowed ?? 0), 0);
   const stores = lostStores(review);
-  const ways = stores.map(({ service, peer, calls }) => text(`${service} to its ${calls} calls of ${peer}`));
+  const ways = stores.map(({ service, peer, calls }) => markup.text(`${service} to its ${calls} calls of ${peer}`));
   const others = mainGaps(review, markup);
-  const names = others.map(([name, [spot]]) => `${name} (${where(spot, markup)})`);
-  const places = lost.map((spot) => where(spot, markup));
+  const names = others.map(([name, [spot]]) => name + placed([spot]));
   const largest = others[0]?.[1][0];
-  const gaps = [
-    { size: routes, words: `${count(routes, 'route')} with no known handler (${firstOf(places, limit)})`, step: READ_IT },
-    { size: stores[0]?.calls ?? 0, words: `the way from the routes of ${firstOf(ways, limit, ', and of ')}`, step: READ_IT },
-    { size: largest ? (largest.files ?? 1) : 0, words: `calls through ${firstOf(names, limit)}`, step: stepFor(largest, markup) },
-  ];
-  const named = gaps
+  const named = [
+    { size: routes, words: `${count(routes, 'route')} with no known handler${placed(lost)}` },
+    { size: stores[0]?.calls ?? 0, words: `the way from the routes of ${firstOf(ways, MAX_NAMED, ', and of ')}` },
+    { size: largest ? (largest.files ?? 1) : 0, words: `calls through ${firstOf(names, MAX_NAMED)}`, step: largest && stepFor(largest) },
+  ]
     .filter(({ size }) => size > 0)
-    .toSorted((a, b) => b.size - a.size)
-    .slice(0, limit);
-  return named[0] ? `${strong('Not followed:')} ${named.map(({ words }) => words).join('; ')}. ${named[0].step}` : '';
+    .toSorted((a, b) => b.size - a.size);
+  if (named[0] === undefined) return undefined;
+  return { words: named.map(({ words }) => words).join('; '), step: `${withCodeSpans(named[0].step ?? READ_IT, markup)}.` };
 }
 
 export function unseenBlocks(review: Review, markup: Markup): readonly string[] {

@@ -1,52 +1,80 @@
-/** The ten rows for a terminal: a line for the guideline and its verdict, and one for what is in place or the question. */
+/** The ten rows for a terminal: the verdict in a column of its own, then the guideline, and below or beside it what there is to say. */
+import { stripVTControlCharacters } from 'node:util';
 import { VERDICTS } from '../../model/guideline-verdict.ts';
 import { visible } from '../../../src/base/visible.ts';
-import { clipEnd, columnsOf } from '../../../src/report/clip.ts';
+import { count } from '../../../src/report/markdown-text.ts';
 import type { Palette } from '../../../src/report/palette.ts';
 import { wrap } from '../../../src/report/wrap.ts';
-import { spaced } from '../prose.ts';
+import { openHotspots } from '../html/layout/tally.ts';
+import { capitalised } from '../phrases.ts';
 import { terminalMarkup } from '../terminal-markup.ts';
-import { afterVerdict, rowTexts } from './verdicts.ts';
+import { rowTexts } from './verdicts.ts';
 import type { Glance } from './work.ts';
 
-const INDENT = '   ';
-const LABELS: readonly string[] = Object.keys(VERDICTS);
+/** They tell the verdicts apart where there is no colour. */
+const MARKS = { fail: '✖', partial: '▲', review: '?', pass: '✔', 'n/a': '-' } as const;
+/** The titles start here. */
+export const TITLE_COLUMN = 20;
+/** From this width on, a row's first fact fits beside its title. */
+export const WIDE = 110;
+/** Below this width, the longest title leaves no room for a count. */
+const ROOM_FOR_COUNTS = 78;
+const MIN_ROOM = 30;
 
-/** Wraps plain text to at most `limit` lines, and cuts the last. */
-export function linesOf(text: string, limit: number, width: number, indent = '', clip = clipEnd): readonly string[] {
-  const lines = wrap(text, width, indent).split('\n');
-  const last = lines.slice(limit - 1).map((line, index) => (index === 0 ? line : line.trimStart()));
-  return [...lines.slice(0, limit - 1), last.join(' ')].filter(Boolean).map((line) => clip(line, width));
+const widthOf = (text: string): number => stripVTControlCharacters(text).length;
+
+/** `lead` fills the columns before `column` of the first line, and the texts wrap behind it. */
+export function hanging(lead: string, column: number, texts: readonly string[], width: number): readonly string[] {
+  const lines = texts.filter(Boolean).flatMap((text) => wrap(text, width - column).split('\n'));
+  return lines.map((line, index) => (index === 0 ? lead + ' '.repeat(Math.max(0, column - widthOf(lead))) : ' '.repeat(column)) + line);
 }
 
-/** Cuts after the last whole clause, or else word: `Reads have no limit. Not seen: a circui…` becomes `Reads have no limit. …`. */
-function clipWords(line: string, width: number): string {
-  return columnsOf(line) <= width ? line : clipEnd(line, width).replace(/^(.*\S[.;]|.*\S) .*…$/, '$1 …');
+/** Like `hanging`, with `note` at the right edge of the first line. Where that leaves the text too little room, the note follows it. */
+export function withNote(lead: string, column: number, text: string, note: string, width: number): readonly string[] {
+  const room = width - widthOf(note) - 2;
+  if (note === '' || room - column < Math.min(MIN_ROOM, widthOf(text))) return hanging(lead, column, [text, note], width);
+  const [first = '', ...rest] = hanging(lead, column, [text], room);
+  return [first + ' '.repeat(Math.max(2, room + 2 - widthOf(first))) + note, ...rest];
 }
 
-/** With `room`, the rows take at most that many lines, but a line for the verdict and one for what is in place are never dropped. */
-export function verdictLines(glances: readonly Glance[], palette: Palette, width = Infinity, room = Infinity): readonly string[] {
-  const { verdict: paint } = terminalMarkup(palette, width);
-  const parts = glances.flatMap((glance) => {
-    const { number, title, label } = glance;
-    const { rated, against, inPlace, ask } = rowTexts(glance);
-    const head = `${String(number).padStart(2)} ${visible(title)}`;
-    const style = (text: string): string =>
-      text.replace(`${head} · ${label}`, () => `${palette.bold(head)} · ${paint(label, VERDICTS[label].tone)}`);
-    const first = { rank: LABELS.indexOf(label), text: visible(`${head} · ${spaced(label, rated)}${afterVerdict(label, against)}`), style };
-    const second = inPlace ? `In place: ${inPlace}` : ask;
-    return second === '' ? [first] : [first, { rank: LABELS.length, text: INDENT + visible(second), style: palette.dim }];
+/** Everything that the rows say. */
+export function verdictLines(glances: readonly Glance[], palette: Palette, width = Infinity): readonly string[] {
+  return glances.flatMap((glance) => {
+    const { against, inPlace, ask } = rowTexts(glance);
+    const said = [against, ask, inPlace && `In place: ${inPlace}`, ratingOf(glance)].map(visible);
+    return hanging(leadOf(glance, palette), TITLE_COLUMN, [palette.bold(visible(glance.title)), ...said], width);
   });
-  const needs = (text: string): number => wrap(text, width, INDENT).split('\n').length;
-  // Each part gets its second line before any gets a third, and the worst verdicts go first.
-  const spare = parts
-    .flatMap((part) => Array.from({ length: needs(part.text) - 1 }, (_, round) => ({ part, round })))
-    .sort((a, b) => a.round - b.round || a.part.rank - b.part.rank)
-    .slice(0, Math.max(0, room - parts.length));
-  return parts.flatMap((part) => {
-    const limit = 1 + spare.filter((line) => line.part === part).length;
-    const lines =
-      limit === needs(part.text) ? wrap(part.text, width, INDENT).split('\n') : linesOf(part.text, limit, width, INDENT, clipWords);
-    return lines.map((line) => part.style(line));
+}
+
+/** One fact for each row. What is in place is added where the row has no verdict, or where the terminal is wide. */
+export function briefVerdictLines(glances: readonly Glance[], palette: Palette, width: number): readonly string[] {
+  const besideTitles = TITLE_COLUMN + Math.max(...glances.map(({ title }) => visible(title).length)) + 2;
+  return glances.flatMap((glance) => {
+    const { verdict, label, reason, fact, inPlace = [] } = glance;
+    const hasCredit = inPlace.length > 0 && (fact === undefined || label === 'For the team' || width >= WIDE);
+    const credit = hasCredit ? `In place: ${inPlace.map(({ name }) => name).join(', ')}` : '';
+    const fallback = verdict === 'holds' ? capitalised(reason) : hasCredit ? '' : 'Nothing was found either way';
+    const said = [fact ?? fallback, credit, ratingOf(glance)].map(visible);
+    const [lead, title] = [leadOf(glance, palette), palette.bold(visible(glance.title))];
+    if (width >= WIDE) return hanging(`${lead} ${title}`, besideTitles, said, width);
+    const note = width >= ROOM_FOR_COUNTS ? countOf(glance) : '';
+    return [...withNote(lead, TITLE_COLUMN, title, note && palette.dim(note), width), ...hanging('', TITLE_COLUMN, said, width)];
   });
+}
+
+/** `✖ Fails           1` */
+function leadOf({ label, number }: Glance, palette: Palette): string {
+  const { tone } = VERDICTS[label];
+  const verdict = `${MARKS[tone]} ${label}`;
+  return terminalMarkup(palette, undefined).verdict(verdict, tone) + String(number).padStart(TITLE_COLUMN - 1 - verdict.length);
+}
+
+function ratingOf(glance: Glance): string {
+  return capitalised(rowTexts(glance).rated.slice(1, -1).replace(/^by /, 'rated by '));
+}
+
+function countOf({ faults = [], minor = [], tally }: Glance): string {
+  const open = [...faults, ...minor];
+  if (open.length > 0) return count(open.length, open.every(({ kind }) => kind === 'risk') ? 'risk' : 'problem');
+  return openHotspots(tally) > 0 ? `${openHotspots(tally)} to judge` : '';
 }

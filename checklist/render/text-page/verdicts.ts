@@ -11,7 +11,7 @@ import type { Glance } from './work.ts';
 
 export const VERDICT_COLUMNS: readonly string[] = ['Guideline', 'Verdict', 'Against', 'In place'];
 export const VERDICT_LEGEND =
-  '"No fault found" is no proof, and what was not seen may still exist. A hotspot is code for a person to judge.';
+  'The rules check only a part of each guideline, and what was not seen may still exist. A hotspot is code for a person to judge.';
 
 const LIST = new Intl.ListFormat('en-GB');
 
@@ -25,11 +25,22 @@ export interface RowTexts {
   readonly rated: string;
   readonly against: string;
   readonly inPlace: string;
-  /** Only a row with nothing else to say asks its question. */
+  /** Only a row with nothing else to say states what its items know, and asks its question. */
   readonly ask: string;
 }
 
-export function rowTexts({ verdict, label, reason, against = '', inPlace = [], question, rating, ratedBy, conflicts }: Glance): RowTexts {
+export function rowTexts({
+  verdict,
+  label,
+  reason,
+  against = '',
+  fact,
+  inPlace = [],
+  question,
+  rating,
+  ratedBy,
+  conflicts,
+}: Glance): RowTexts {
   const credits = [...groupBy(inPlace, ({ where }) => where)].map(
     ([where, same]) => `${LIST.format(same.map(({ name }) => name))} ${where}`,
   );
@@ -40,7 +51,7 @@ export function rowTexts({ verdict, label, reason, against = '', inPlace = [], q
     rated: note && `(${note})`,
     against,
     inPlace: inFavour,
-    ask: isSilent && question !== '' ? `Ask: ${question}` : '',
+    ask: isSilent ? spaced(fact && `${fact}.`, question && `Ask: ${question}`) : '',
   };
 }
 
@@ -49,14 +60,14 @@ function labelCell(glance: Glance, markup: Markup): string {
 }
 
 /** Only faults and hotspots continue their verdict. Everything else has a lead of its own: `Has gaps. Not seen: …`. */
-export function afterVerdict(label: VerdictLabel, against: string): string {
+function afterVerdict(label: VerdictLabel, against: string): string {
   return against && `${label === 'Fails' || label === 'To judge' ? ':' : '.'} ${against}`;
 }
 
 /** The row in one cell: `Fails: No timeout on Redis. In place: timeouts on Stripe` */
 export function verdictCell(glance: Glance, markup: Markup): string {
   const { against, inPlace } = rowTexts(glance);
-  const said = [afterVerdict(glance.label, against), inPlace && `. In place: ${inPlace}`].join('');
+  const said = [afterVerdict(glance.label, against || (glance.fact ?? '')), inPlace && `. In place: ${inPlace}`].join('');
   return labelCell(glance, markup) + markup.text(said);
 }
 

@@ -95,8 +95,8 @@ describe('a guideline', () => {
     expect(review.systemRisks.filter(({ practice }) => practice).map(({ id }) => id)).toEqual(
       expect.arrayContaining(['no-breaker', 'no-decision-record']),
     );
-    expect(summaryRow(review, 2)).toContain('| ⚠ Has gaps | Not seen: a circuit breaker for a.acme.dev |');
-    expect(summaryRow(review, 10)).toContain('| ⚠ Has gaps | Not seen: recent decision records |');
+    expect(summaryRow(review, 2)).toContain('| For the team | Not seen: a circuit breaker for a.acme.dev |');
+    expect(summaryRow(review, 10)).toContain('| For the team | Not seen: recent decision records |');
   });
 
   it.each(KINDS)('shows five rows of %s under guideline %i, and folds the rest', (kind, number) => {
@@ -173,7 +173,7 @@ it('says in the terminal how many changes it leaves out, and which new risks wer
 });
 
 it.each([
-  [true, [], /^Design review checklist \(Part 2\.7\): /],
+  [true, [], /^Design review: /],
   [false, [], /^# Design review checklist \(Part 2\.7\): /],
   [true, ['--format', 'md'], /^# Design review checklist \(Part 2\.7\): /],
 ])('with a terminal: %s, and the flags %j, starts with %s', async (isTerminal, flags, start) => {

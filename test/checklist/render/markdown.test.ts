@@ -46,7 +46,8 @@ describe('the review as Markdown', () => {
   });
 
   it('states that the review proves nothing, also where it found nothing', () => {
-    for (const page of [plain, toMarkdown(buildReview(analysis(), meta()))]) expect(page).toContain('"No fault found" is no proof');
+    for (const page of [plain, toMarkdown(buildReview(analysis(), meta()))])
+      expect(page).toContain('The rules check only a part of each guideline');
   });
 
   it('renders every table with the same number of cells in each row', () => {
@@ -64,7 +65,9 @@ describe('the review as Markdown', () => {
     expect(tokens.filter(({ type }) => type === 'image' || type === 'del')).toEqual([]);
     expect(tokens.filter(({ type, raw }) => type === 'em' && !/^\*(?:Fix|With it)/.test(raw))).toEqual([]);
     const addresses = tokens.flatMap((token) => (token.type === 'link' ? [(token as Tokens.Link).href] : []));
-    expect(addresses.filter((href) => !/^#\d|^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([]);
+    expect(addresses.filter((href) => !/^#\d|^https:\/\/github\.com\/owner\/name\/blob\//.test(href))).toEqual([
+      expect.stringContaining('/engineering-guidelines/'),
+    ]);
     expect(
       addresses.some((href) => href.startsWith('https://github.com/owner/name/blob/0123456789abcdef0123456789abcdef01234567/src/%3C')),
     ).toBe(true);

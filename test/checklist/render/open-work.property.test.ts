@@ -134,20 +134,17 @@ it('every format prints the same open work, with the same severities and in the 
       expect(
         workIn(
           between(brief, 'Start here', '\n\n'),
-          /\n/,
+          /\n(?=\S)/,
           titles.map((title) => title.slice(0, 30)),
         ),
-      ).toEqual(
-        start.slice(0, Number(/the first (\d+)/.exec(brief)?.[1] ?? Infinity)).map((work) => work.slice(0, work.indexOf(' ') + 31)),
-      );
+      ).toEqual(start.slice(0, 3).map((work) => work.slice(0, work.indexOf(' ') + 31)));
 
       const counts = severities.flatMap((severity) => {
         const { length } = open.filter((work) => work.severity === severity);
         return length > 0 ? `${length} ${severity}` : [];
       });
       expect(between(html, '<header class="title"', '</header>').match(/\d+ (?:critical|high|medium|low)/g) ?? []).toEqual(counts);
-      for (const text of [md, summary, brief, mergedMd, mergedHtml])
-        expect(/ open \\?\(([^\\)]+)/.exec(text)?.[1] ?? '').toBe(counts.join(', '));
+      for (const text of [md, summary, mergedMd, mergedHtml]) expect(/ open \\?\(([^\\)]+)/.exec(text)?.[1] ?? '').toBe(counts.join(', '));
       const verdicts = review.guidelines.map(({ standing }) => standing.label);
       for (const text of [html, md, summary, brief, await page('checklist'), mergedMd, mergedHtml])
         expect(verdictsIn(text, review)).toEqual(verdicts);

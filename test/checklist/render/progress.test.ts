@@ -18,7 +18,7 @@ function shop(...code: Parameters<typeof seatShop>) {
     return result.stdout;
   };
   const review = async () => JSON.parse(await run('review', '--json')) as Review;
-  const brief = async () => (await run('review', '--format', 'brief')).replaceAll('\n', ' ');
+  const brief = async () => (await run('review', '--format', 'brief')).replace(/\s+/g, ' ');
   return { root, run, review, brief };
 }
 

@@ -107,11 +107,17 @@ export function withoutScript(report: string): string {
   return report.replace(/<(script|style)\b[^]*?<\/\1>/g, '');
 }
 
-/** The first verdict after each guideline's title, in any format. */
+const LABEL = 'Fails|Met|Partly met|Not met|Has gaps|To judge|Holds|Not checked|For the team';
+
+/** The verdict of each guideline, in any format. A terminal has it before the title, and the others after. */
 export function verdictsIn(report: string, { guidelines }: Review): readonly (string | undefined)[] {
   const text = withoutScript(report)
     .replace(/<nav>[^]*?<\/nav>|<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');
-  const rows = guidelines.map(({ number, title }) => text.slice(text.search(new RegExp(`\\b${String(number)}\\\\?\\.? ${title}`))));
-  return rows.map((row) => /Fails|Met|Partly met|Not met|Has gaps|To judge|Holds|No fault found|For the team/.exec(row)?.[0]);
+  return guidelines.map(({ number, title }) => {
+    const row = new RegExp(`(?<=[✖▲?✔-] )(${LABEL}) ${String(number)} ${title}|\\b${String(number)}\\\\?\\.? ${title}.*?(${LABEL})`).exec(
+      text,
+    );
+    return row?.[1] ?? row?.[2];
+  });
 }

@@ -34,20 +34,20 @@ const standing = async (root: string, number: number) => (await json(root)).guid
 const row = async (root: string, number: number) => new RegExp(`^\\| ${number}\\. .+`, 'm').exec(await page(root))[0].replaceAll('\\', '');
 
 it('the first verdict that applies wins', () => {
-  const grounds = { hasFault: true, hasGap: true, hasWorkToJudge: true, isProven: true, hasSafeguard: true };
+  const grounds = { hasFault: true, hasGap: true, hasWorkToJudge: true, isProven: true, isUnchecked: true };
   const labels = (rating?: string) =>
     [0, 1, 2, 3, 4, 5].map((gone) =>
       guidelineVerdict({ ...grounds, ...Object.fromEntries(Object.keys(grounds).map((key, index) => [key, index >= gone])) }, rating),
     );
   for (const rating of [undefined, 'n/a', 'unknown'])
-    expect(labels(rating)).toEqual(['Fails', 'Has gaps', 'To judge', 'Holds', 'No fault found', 'For the team']);
+    expect(labels(rating)).toEqual(['Fails', 'Has gaps', 'To judge', 'Holds', 'Not checked', 'For the team']);
   expect(labels('partly')).toEqual(['Fails', ...Array.from({ length: 5 }, () => 'Partly met')]);
 });
 
 it('every format says what speaks against a guideline, and what is in place', async () => {
   const root = service(NEWS);
   await fallacies(root, 'review', '-o', 'shop.json');
-  const pages = await Promise.all(['md', 'html', 'summary', 'brief', 'checklist'].map((format) => page(root, format)));
+  const pages = await Promise.all(['md', 'html', 'summary', 'checklist'].map((format) => page(root, format)));
   for (const text of [...pages, (await fallacies(root, 'merge', 'shop.json')).stdout]) {
     const plain = withoutScript(text).replaceAll('\\', '').replace(/\s+/g, ' ');
     expect(plain).toContain('No timeout on news.example.com (2 entry points wait for it)');
@@ -59,10 +59,10 @@ it('asks each general question once: in a row with nothing else to say, or in it
   const root = service();
   const [rows, sections] = (await page(root)).split('## Other places');
   const review = await json(root);
-  expect(review.guidelines[0].standing.label).toBe('No fault found');
-  for (const { label, question } of review.guidelines.flatMap((one) => one.standing ?? []))
+  expect(review.guidelines[0].standing).toMatchObject({ label: 'For the team', inPlace: [{ id: 'timeout' }] });
+  for (const { against, inPlace, question } of review.guidelines.flatMap((one) => one.standing ?? []))
     expect([rows.includes(`Ask: ${question}`), sections.includes(question)], question).toEqual(
-      label === 'For the team' ? [true, false] : [false, true],
+      (against ?? inPlace) ? [false, true] : [true, false],
     );
 });
 
@@ -70,13 +70,14 @@ it('the reason in the JSON continues its verdict, also where the row has nothing
   const { guidelines } = await json(service());
   expect(guidelines[0].standing).toMatchObject({ verdict: 'not decided', reason: 'no fault seen, but rules check only a part' });
   expect(guidelines[0].standing).not.toHaveProperty('against');
-  expect(guidelines[3].standing).toMatchObject({ verdict: 'not decided', reason: 'the code says nothing either way' });
-  expect(guidelines[9].standing).toMatchObject({ reason: 'recent decision records', against: 'Not seen: recent decision records' });
+  expect(guidelines[3].standing).toMatchObject({ verdict: 'not decided', reason: 'no decision by the clock was seen' });
+  expect(guidelines[8].standing).toMatchObject({ verdict: 'not seen', reason: 'a health check; a shutdown handler' });
+  expect(guidelines[9].standing).toMatchObject({ verdict: 'not decided', reason: 'Not seen: recent decision records' });
 });
 
 it('says that a rule was off, where no fault was found', async () => {
   const root = service(NEWS, { 'fallacies.config.json': '{ "rules": { "require-timeout": "off" } }' });
-  expect(await row(root, 1)).toContain('No fault found | Not checked: require-timeout did not run | TLS to');
+  expect(await row(root, 1)).toContain('For the team | Did not run: require-timeout |');
 });
 
 it('names an unknown host as part of the sentence', async () => {
@@ -122,7 +123,7 @@ describe('a rating', () => {
     await rate(root, 'G4', 'n/a');
     expect((await standing(root, 1)).label).toBe('Met');
     writeFileSync(`${root}/main.js`, readFileSync(`${root}/main.js`, 'utf8').replace('timeout(900)', 'timeout(5000)'));
-    expect(await row(root, 1)).toContain('No fault found (rated met, which may no longer hold)');
+    expect(await row(root, 1)).toContain('For the team (rated met, which may no longer hold)');
     expect(await row(root, 4)).toContain('For the team (rated n/a)');
   });
 
@@ -139,15 +140,7 @@ describe('a rating', () => {
     const root = service();
     await rate(root, 'G4', 'met');
     const old = { ...(await json(root)), service: 'shop', recordScope: undefined };
-    expect(toChecklist(old)).toMatch(/^\| \*\*4\\\. [^|]+\| For the team \|/m);
-  });
-
-  it('of met counts the serious faults of its row, also one that is listed under another guideline', async () => {
-    const root = service(`${NEWS}\napp.get('/health', (req, res) => res.end());\nprocess.on('SIGTERM', () => process.exit(0));`);
-    await rate(root, 'G5', 'met');
-    expect(await row(root, 5)).toMatch(
-      /Fails \(rated met, but 1 serious open\) \| Shutdown cuts off work in progress \(high, .+see guideline 9/,
-    );
+    expect(toChecklist(old)).toMatch(/^\| \*\*4\\\. [^|]+\| For the team\. No decision by the clock was seen \|/m);
   });
 });
 
@@ -155,6 +148,55 @@ it('says whose answer a guideline holds by', async () => {
   const root = service();
   await answerBatch(root, [{ id: '7.5', answer: 'yes', why: 'We elect no leader' }]);
   expect(await row(root, 7)).toMatch(/Holds \| +\| .+which rests on what Ada answered to 7\.5/);
+});
+
+describe('"Not checked"', () => {
+  const labels = async (root: string) => (await json(root)).guidelines.map((one) => one.standing.label);
+  const BROKER = `const payouts = new (require('@acme/messaging').Publisher)({ topic: 'payouts' });
+    ${route('pay', 'await payouts.publish({ claim: req.body.id }); res.end()')}`;
+
+  it('names a package that bears on the guideline, and how to describe it', async () => {
+    const root = service(BROKER);
+    expect(await row(root, 3)).toMatch(/Not checked \| Not followed: \S+messaging\. Run fallacies explain \S+messaging to describe/);
+    expect(await standing(root, 3)).toMatchObject({ verdict: 'not decided', fact: 'Not followed: @acme/messaging' });
+    expect((await labels(root))[3]).toBe('For the team');
+    expect(await labels(service())).not.toContain('Not checked');
+  });
+
+  it('stands wherever no entry point was traced, but for a gap and guideline 10', async () => {
+    const main = `globalThis.table = [async (res) => ${call('rates')}];\nrequire('node:http').createServer(globalThis.serve).listen(3000);`;
+    expect(await labels(service('', { 'main.js': main }))).toEqual([
+      ...Array.from({ length: 8 }, () => 'Not checked'),
+      'Has gaps',
+      'For the team',
+    ]);
+  });
+
+  it('does not stand for routes that were traced and make no remote call', async () => {
+    const main = `require('express')().get('/ping', (req, res) => res.end()).listen(3000);`;
+    expect(await labels(service('', { 'main.js': main }))).not.toContain('Not checked');
+  });
+});
+
+it('a row with nothing else to say states what its items know, unless a person answered them', async () => {
+  const root = service();
+  expect(await row(root, 6)).toContain('For the team | No lock was seen. Ask: ');
+  await answerBatch(root, [{ id: '6.1', answer: 'n/a', why: 'The locks are in another repository' }]);
+  expect(await row(root, 6)).toContain('For the team | Ask: ');
+});
+
+it.each(['md', 'html', 'checklist'])('%s says once whose checklist this is', async (format) => {
+  const text = withoutScript(await page(service(), format)).replaceAll('&#39;', "'");
+  expect(text.match(/come from .+?engineering-guidelines\/.+? The 61 items of the checklist are this tool's own reading/g)).toHaveLength(1);
+});
+
+it('lists the places that concern money first', async () => {
+  const writes = (first: string) => `await pool.query('INSERT INTO ${first} (id) VALUES ($1)', [req.body.id]);`;
+  const root = service(`const pool = new (require('pg').Pool)({ connectionTimeoutMillis: 900, query_timeout: 900 });
+    ${route('likes', `${writes('likes')} ${writes('feeds')}`)}
+    ${route('orders', `${writes('orders')} await require('stripe')(process.env.KEY).charges.create({ amount: 1 }, { idempotencyKey: req.body.id })`)}`);
+  const { places } = (await json(root)).pageQuestions.find((one) => one.places.some(({ kind }) => kind === 'separate-writes'));
+  expect(places.map(({ at }) => at.line)).toEqual([5, 4]);
 });
 
 it('states what needs no tracing, when no route was traced', async () => {

@@ -86,24 +86,6 @@ describe('a verdict', () => {
     expect(await page('')).not.toContain('policy for timeouts');
   });
 
-  it.each([70, 80, 90])('is cut between words on a screen of %i columns', async (width) => {
-    const review = await json(service(''));
-    const against = 'Unmistakable '.repeat(20).trim();
-    const guidelines = review.guidelines.map((one) => ({ ...one, standing: { ...one.standing, against } }));
-    const screen = toSummary({ ...review, guidelines }, { colours: false, brief: true, width });
-    expect(screen).toContain('Unmistakable …');
-    expect([...new Set(screen.match(/\bUn\S*/g))]).toEqual(['Unmistakable']);
-    expect(Math.max(...screen.split('\n').map(({ length }) => length))).toBeLessThanOrEqual(width);
-  });
-
-  it('keeps its reason whole on the first screen of the demo', async () => {
-    const review = await json(DEMO, '--no-answers');
-    const screen = toSummary(review, { colours: false, brief: true, width: 80 });
-    expect(screen.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
-    for (const { standing: one } of review.guidelines)
-      expect(screen.replace(/\s+/g, ' ')).toContain((one.against ?? one.label).split(/[;.] /)[0]);
-  });
-
   it('fails for a confirmed risk, and not for a draft', async () => {
     const root = service('');
     await answerBatch(root, [{ id: 'skew', risk: 'Ties **reorder** bids', severity: 'high', item: '4.6', reason: 'Seen.' }], '--proposed');
@@ -142,7 +124,7 @@ it('a dismissal prints the comment that silences check, and that comment alone a
 describe('what was not followed', () => {
   it.each(['md', 'html', 'summary', 'brief', 'checklist'])('opens %s with the files that were not checked in full', async (format) => {
     const { stdout } = await fallacies(service("require('./broken.js');", { 'broken.js': 'function (' }), 'review', '--format', format);
-    expect(stdout.split(/Fails|Has gaps|For the team/)[0]).toMatch(/Incomplete:[^]+1 file was not checked in full[^]+broken\.js/);
+    expect(stdout.split(/Fails|Has gaps|For the team/)[0]).toMatch(/Incomplete[^]+1 file was not checked in full[^]+broken\.js/);
   });
 
   it.each([

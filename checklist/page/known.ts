@@ -1,0 +1,26 @@
+/** What the items of a guideline know, for a row that has nothing else to say. It reads only the review. */
+import type { GuidelineReview, ItemReview, Review } from '../model/review.ts';
+
+const foundNothing = ({ verdict }: ItemReview): boolean => verdict === 'n/a';
+const passes = ({ verdict }: ItemReview): boolean => verdict === 'pass';
+const decidedNothing = ({ evidence }: ItemReview): boolean => evidence.length > 0 && evidence.every(({ verdict }) => verdict === 'unknown');
+
+/** A guideline states the first that is true of one of its items. */
+const KNOWN: readonly (readonly [id: string, isTrueOf: (item: ItemReview) => boolean, fact: string])[] = [
+  ['2.6', foundNothing, 'No transaction or lock was seen'],
+  ['3.1', foundNothing, 'No retry or consumer was seen'],
+  ['4.1', foundNothing, 'No decision by the clock was seen'],
+  ['4.3', foundNothing, 'No id from the clock was seen'],
+  ['5.1', passes, 'No hardcoded internal address was seen'],
+  ['6.1', foundNothing, 'No lock was seen'],
+  ['7.3', foundNothing, 'No lock was seen'],
+  // Its check is undecided exactly where a service sets no timeout.
+  ['8.3', decidedNothing, 'No request timeout was seen, and so no policy'],
+  ['8.1', foundNothing, 'No lock was seen'],
+];
+
+/** A verdict that a person gave says nothing of what was seen. */
+export function knownOf({ items }: GuidelineReview, { answers = [] }: Review): string | undefined {
+  const unanswered = items.filter(({ id }) => !answers.some(({ item }) => item === id));
+  return KNOWN.find(([id, isTrueOf]) => unanswered.some((item) => item.id === id && isTrueOf(item)))?.[2];
+}

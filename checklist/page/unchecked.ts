@@ -1,0 +1,45 @@
+/** Why the code was not checked against a guideline, and how to change that. It reads only the review. */
+import type { BlindSpot, GuidelineReview, Review } from '../model/review.ts';
+import { IGNORED_CLIENT, MANY_UNRESOLVED_IMPORTS } from '../model/unresolved-imports.ts';
+import type { Said } from './against.ts';
+import { someOf } from './naming.ts';
+import { NO_REMOTE_CALL } from './opening.ts';
+
+const MAX_NAMED = 2;
+/** "Trade-offs are explicit" is about documents, and needs no code. */
+const NEEDS_NO_CODE = 10;
+
+/** Undefined if entry points were traced, and each package that bears on the guideline was followed. */
+export function whyUnchecked({ number, items }: GuidelineReview, review: Review): Said | undefined {
+  if (number === NEEDS_NO_CODE) return undefined;
+  const { blindSpots } = review;
+  const bearing = blindSpots.filter(({ blocks }) => items.some(({ id }) => blocks.includes(id)));
+  const hiding = bearing.filter((spot) => unfollowedName(spot, review) !== undefined);
+  const names = hiding.flatMap((spot) => unfollowedName(spot, review) ?? []);
+  const brief = names.length > 0 ? `Not followed: ${someOf(names, MAX_NAMED)}` : untraced(review);
+  if (brief === undefined) return undefined;
+  const step = (names.length > 0 ? hiding : blindSpots).map(stepFor).find(Boolean);
+  return { brief, text: step === undefined ? brief : `${brief}. ${step.replaceAll('`', '')}` };
+}
+
+/** The first clause of the page's opening. Routes that were traced, in code without any remote call, leave nothing unchecked. */
+function untraced({ nothingFound, services }: Review): string | undefined {
+  const hasOnlyLocalRoutes = nothingFound === NO_REMOTE_CALL && services.some(({ entryPoints }) => entryPoints.length > 0);
+  return hasOnlyLocalRoutes ? undefined : nothingFound?.split(/[,:]/)[0];
+}
+
+/** The package, or the peer of a client whose calls were not found, unless other calls to that peer were. */
+function unfollowedName(spot: BlindSpot, { serviceDependencies }: Review): string | undefined {
+  if (spot.kind !== 'untraced client') return spot.package;
+  const peer = serviceDependencies.find(({ at }) => at.some(({ path, line }) => path === spot.path && line === spot.line))?.peer;
+  return serviceDependencies.some((one) => one.peer === peer && one.calls > 0) ? undefined : peer;
+}
+
+/** What closes a gap, with commands and settings in backticks and no full stop. Undefined if only reading the code helps. */
+export function stepFor({ kind, reason, package: name }: BlindSpot): string | undefined {
+  const command = `fallacies explain ${name ?? ''}`;
+  if (name !== undefined && reason.endsWith(command)) return `Run \`${command}\` to describe its calls`;
+  if (kind === IGNORED_CLIENT) return 'Describe its calls under `clients` in the settings';
+  if (kind === 'unreached code') return 'If a service runs code that was not reached, list its entry file in the `services` setting';
+  return kind === MANY_UNRESOLVED_IMPORTS ? 'Generate the missing code, or map its imports with `paths` in a tsconfig' : undefined;
+}
