@@ -43,6 +43,40 @@ it('takes an extracted route handler for old at both gates, unless it now writes
   expect(await gates()).toEqual([['b.js:1'], ['b.js:1']]);
 });
 
+it('takes no call for one of an extracted method because it has the same name', async () => {
+  const slack = (methods: string): string => `export class Slack {\n${methods}\n}\n`;
+  const request = "() {\n  return fetch('https://slack.example/post');\n}";
+  const routes = (status: string): string =>
+    `import { Slack } from './slack.js';\nexport const route = async (req, res) => res${status}.send(await new Slack().load());\n`;
+  const root = commitAll(scratch({ 'package.json': '{}', 'slack.js': slack(`load${request}`), 'routes.js': routes('') }));
+  await fallacies(root, 'baseline');
+  write(root, 'slack.js', slack(`load() {\n  return this.send();\n}\nsend${request}`));
+  write(root, 'routes.js', routes('.status(200)'));
+  expect([await reported(root), await reported(root, '--no-baseline', ...SINCE)]).toEqual([[], []]);
+});
+
+it.each([
+  ['is added', 'export const news = () => [];', []],
+  [
+    'went through a sound helper',
+    "import { timed } from './timed.js';\nexport const news = () => timed('https://news.example');",
+    ['http.js:1'],
+  ],
+])('judges an extracted function that gains a call which %s', async (_, earlier, shown) => {
+  const root = commitAll(
+    scratch({
+      'package.json': '{}',
+      'timed.js': 'export const timed = (url) => fetch(url, { signal: AbortSignal.timeout(900) });',
+      'rates.js': "export const rates = () => fetch('https://rates.example');",
+      'news.js': earlier,
+    }),
+  );
+  write(root, 'http.js', 'export const getJson = (url) => fetch(url);');
+  for (const name of ['rates', 'news'])
+    write(root, `${name}.js`, `import { getJson } from './http.js';\nexport const ${name} = () => getJson('https://${name}.example');`);
+  expect(await reported(root, ...SINCE)).toEqual(shown);
+});
+
 it('follows a call into a function that is named like the method of a library', async () => {
   const load = (get: string): string =>
     `import axios from 'axios';\nexport const load = async () => [await ${get}('https://rates.example'), await axios.get('https://tides.example', { timeout: 900 })];\n`;

@@ -288,7 +288,6 @@ const MERGES: Readonly<Record<string, Edit>> = {
     (names) => ({ 'a.js': put(names), 'c.js': from(names) + rerouted(names) }),
     0,
   ),
-  // Nor can it tell that the other call is old.
   'extraction into a method with the name of another': edit(
     0,
     (names) => cached(names) + direct(names),
@@ -296,7 +295,20 @@ const MERGES: Readonly<Record<string, Edit>> = {
       'a.js': `${IMPORT('Peer')}const peer = new Peer();\n${cached(names)}${sender(names, `await peer.${names.fn}Get(${address(names)}, note);`)}`,
       'b.js': peerClass(names),
     }),
+  ),
+  'extraction that is called from two branches': edit(
+    0,
+    direct,
+    (names) => put(names) + sender(names, `if (note) ${viaPut(names)}`, `else ${viaPut(names)}`),
+  ),
+  'extraction into a default export that takes a sound call under another name': edit(
     1,
+    (names) => ({ 'a.js': direct(names), 'c.js': sound(names) }),
+    (names) => ({
+      'a.js': `import ${names.fn}Put from './b.js';\n${sender(names, viaPut(names))}`,
+      'b.js': `export default function ${names.fn}Put(to, body) {\n  return fetch(to, { method: 'PUT', body });\n}\n`,
+      'c.js': `import store from './b.js';\n${fn(`${names.fn}Too`, `await store(${OTHER(names)}, note);`)}`,
+    }),
   ),
   'extraction into an injected method, beside an added call of another': edit(
     0,

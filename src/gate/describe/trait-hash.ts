@@ -6,3 +6,8 @@ const LENGTH = 12;
 export function hash(parts: readonly string[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, LENGTH);
 }
+
+/** The `scope` of a finding in a function of this name. The name is empty outside any named function. */
+export function scopeNamed(name: string): string {
+  return hash([name]);
+}

@@ -6,10 +6,12 @@ import type { CallEvent, SourceFile } from '../../extract/file-facts.ts';
 import type { Location } from '../../link/index.ts';
 import type { FileAt, Reported } from '../describe/finding-calls.ts';
 import { declarationAt } from '../describe/fingerprint.ts';
-import type { Caller } from '../describe/sends.ts';
+import { referenceName } from '../describe/sends.ts';
+import { scopeNamed } from '../describe/trait-hash.ts';
 import { destinationOf } from './departures.ts';
 import { areSimilar, hunksBetween, isChanged, placesAt, type Hunks } from './hunks.ts';
-import { mayImport, type Declared, type Use } from './uses.ts';
+import type { Reference } from './references.ts';
+import type { Claim, Use } from './uses.ts';
 
 export type Item = Reported & Pick<Finding, 'traits'>;
 
@@ -43,6 +45,11 @@ export class Change {
   readonly #formerPath = remembering(
     (to) => this.#earlier.changed.find((from) => this.mayBeRenamed(from, to) && this.#files(from)(to).path === to) ?? to,
   );
+  /** By rule: whether some file has fewer sites that pass than it had. */
+  readonly #losesPassing = remembering((rule) => {
+    const successors = new Map(this.#current.changed.map((to) => [this.#formerPath(to), to]));
+    return this.#earlier.changed.some((from) => this.#gainedPasses(rule, from, successors.get(from) ?? from, () => true) < 0);
+  });
 
   constructor(earlier: Version<Item>, current: Version<Item>, fileBefore: FileAt, fileNow: FileAt) {
     this.#earlier = earlier;
@@ -61,10 +68,29 @@ export class Change {
 
   /** Whether the files of the base had none of the functions that the use leads through. */
   addsFunctionsOf({ functions }: Use): boolean {
-    return functions.every(({ path, file, fn }) => {
-      const before = this.#fileBefore(this.#formerPath(path));
-      return before !== undefined && !declarationsIn(before).has(declarationAt(file.facts, fn.span[0]));
-    });
+    return functions.every(({ path, file, fn }) => this.#isNew(path, declarationAt(file.facts, fn.span[0])));
+  }
+
+  /**
+   * Whether the way to a finding is new code, and takes the place of no call that passed. The change must have lost no site that did.
+   * The first old function on the way must still make its earlier calls, unless they led to one of the `faulty` scopes or have moved along.
+   */
+  addsWay({ calls, isCut }: Claim<unknown>, { rule, location }: Reported, file: SourceFile, faulty: readonly string[]): boolean {
+    if (this.#losesPassing(rule)) return false;
+    const around = (one: Reference): string => declarationAt(one.file.facts, one.call.span[0]);
+    const inOld = calls.find((one) => around(one) === '' || !this.#isNew(one.path, around(one)));
+    if (inOld === undefined) return !isCut;
+    const before = this.#fileBefore(this.#formerPath(inOld.path));
+    if (before === undefined) return false;
+    const moved = calledIn(file, declarationAt(file.facts, location.start.offset));
+    const now = groupBy([...calledIn(inOld.file, around(inOld)), ...moved], (name) => name);
+    const earlier = groupBy(calledIn(before, around(inOld)), (name) => name);
+    return [...earlier].every(([name, { length }]) => faulty.includes(scopeNamed(name)) || length <= (now.get(name)?.length ?? 0));
+  }
+
+  #isNew(path: string, declaration: string): boolean {
+    const before = this.#fileBefore(this.#formerPath(path));
+    return before !== undefined && !declarationsIn(before).has(declaration);
   }
 
   /** Whether the use stands in the hunk that lost the earlier code. */
@@ -87,20 +113,16 @@ export class Change {
     return this.#gainedPasses(rule, from, path, isThere) < 0;
   }
 
-  /**
-   * `cache.get(key)` is no call of a new method `get` if its line is unchanged. Nor is it in a file that imports nothing of that method's,
-   * unless it replaces a site, as `context.http.get(url)` may.
-   */
-  mayInvokeNewFunction({ path, file, call, invokes }: Caller, declared: Declared): boolean {
-    if (invokes === undefined || file.facts.values[call.callee]?.kind !== 'member') return true;
+  /** `cache.get(key)` is no call of a new method `get` if its line is unchanged. `context.client.get(url)` is one if it replaces a site. */
+  confirms({ path, file, call, invokes, isLikely }: Reference): boolean {
     const from = this.#formerPath(path);
     const { hunks } = this.#files(from)(path);
     const place = hunks?.now[lineAt(file, call.calleeSpan[1])];
-    if (hunks === undefined || place === undefined) return true;
+    if (hunks === undefined || place === undefined) return isLikely;
+    if (!isChanged(place)) return isLikely && (invokes === undefined || file.facts.values[call.callee]?.kind !== 'member');
     const isReplaced = ({ location }: Pick<Item, 'location'>): boolean =>
       location.path === from && placesAt(hunks.before, location).includes(place);
-    const { unpaired, passing } = this.#earlier;
-    return isChanged(place) && (path === declared.path || mayImport(file.text, declared) || [...unpaired, ...passing].some(isReplaced));
+    return isLikely || this.#earlier.passing.some(isReplaced);
   }
 
   mayBeRenamed(from: string, to: string): boolean {
@@ -169,6 +191,12 @@ interface Successor {
   readonly path: string;
   /** Undefined if either text cannot be analysed in full. */
   readonly hunks: Hunks | undefined;
+}
+
+/** The name of what each call within a declaration calls. */
+function calledIn(file: SourceFile, declaration: string): readonly string[] {
+  const own = file.facts.calls.filter(({ span }) => declarationAt(file.facts, span[0]) === declaration);
+  return own.map(({ callee }) => referenceName(file, callee) ?? '?');
 }
 
 function lineOf(file: SourceFile, { span }: CallEvent): number {
