@@ -25,13 +25,16 @@ const QUERY_VALUE = new RegExp(
 );
 
 const TEXT = String.raw`(?<quote>['"\x60])(?<secret>(?:\\.|(?!\k<quote>)[^\\\n]){0,1000})\k<quote>`;
-/** `'?apikey=' + 'x'` */
-const APPENDED_VALUE = new RegExp(String.raw`(?<name>[\w.-]{0,80})=['"\x60]\s{0,80}\+\s{0,80}${TEXT}`, 'dg');
+/** `'?apikey=' + 'x'`, also encoded or as the fallback of a setting. */
+const APPENDED_VALUE = new RegExp(
+  String.raw`(?<name>[\w.-]{0,80})=['"\x60]\s{0,80}\+\s{0,80}(?:\w{0,20}\((?:[\w.]{1,80} ?(?:\|\||\?\?) ?)?)?${TEXT}`,
+  'dg',
+);
 /** The opening of `params: { appid: 'x' }`, or of `const params = { … }`. */
 const PARAMS = /\bparams['"]?\s{0,8}[:=]\s{0,80}(?:new URLSearchParams\()?(?=\{)/g;
 /** A comment, a quoted key, a brace, or a literal with the key before it. */
 const PART_OF_PARAMS = new RegExp(
-  String.raw`// .{0,200}|(?<=[{,]\s{0,80})['"][^'"\n]{1,80}['"](?=:)|(?<brace>[{}])|(?:\b(?<name>\w{1,80}): ?)?(?:${TEXT}|\b(?<secret>\d{6,40})\b)`,
+  String.raw`// .{0,200}|/\*[^*]{0,400}\*/|(?<=[{,]\s{0,80})['"][^'"\n]{1,80}['"](?=:)|(?<brace>[{}])|(?:\b(?<name>\w{1,80}): ?)?(?:${TEXT}|(?<=: ?)(?<secret>\d{6,40})\b)`,
   'dg',
 );
 
@@ -59,7 +62,8 @@ function* literalsUnderParams(text: string): Generator<RegExpExecArray> {
     for (const part of text.matchAll(parts)) {
       if (part.groups?.brace !== undefined) depth += part.groups.brace === '{' ? 1 : -1;
       if (depth === 0) break;
-      yield part;
+      // The `params` of an AWS command, such as `ConditionExpression`, are no query.
+      if (!/^[A-Z][a-z]+[A-Z]/.test(part.groups?.name ?? '')) yield part;
     }
   }
 }

@@ -74,6 +74,11 @@ it.each([
     "fetch('https://a.dev/v3?apikey=' + 'abc' + '&sslmode=' + 'require')",
     "fetch('https://a.dev/v3?apikey=' + '***' + '&sslmode=' + 'require')",
   ],
+  ["'?pw=' + encodeURIComponent('abc') + '&t=' + (env.T || 'ab')", "'?pw=' + encodeURIComponent('***') + '&t=' + (env.T || '**')"],
+  [
+    "params = { /* { */ ConditionExpression: 'v = :v', up: t / 3600000 }; f('a')",
+    "params = { /* { */ ConditionExpression: 'v = :v', up: t / 3600000 }; f('a')",
+  ],
   ["fetch('https://a.dev/v3?apikey=' + key + '&a')", "fetch('https://a.dev/v3?apikey=' + key + '&a')"],
 ])('masks the query values of %s', (code, expected) => {
   expect(maskedSlice('a.js', code, 0, code.length)).toBe(expected);
