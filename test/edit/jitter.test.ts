@@ -138,6 +138,8 @@ describe('jitter for a hand-written delay', () => {
     loop('const wait = 100 * 2 ** attempt; await options.store.pexpire(url, wait + 1500); await sleep(wait);'),
     loop('await options.store.pexpire(url, options.delay * 2); await sleep(options.delay * 2);'),
     loop('const seconds = 2 ** attempt; await options.store.expire(url, seconds + 1); await sleep(seconds * 1000);'),
+    loop('const wait = 100 * 2 ** attempt; await options.store.pexpire(url, wait + 1500); await sleep(Math.min(wait, 900));'),
+    `const WAITS = [100, 200, 400]; ${loop('await sleep(WAITS[attempt]); options.total += WAITS[attempt];')}`,
     loop('const wait = 100 * 2 ** attempt; options.total += wait; await sleep(wait);'),
     loop('const wait = 100 * 2 ** attempt; await sleep(wait); waited += wait;').replace('for (', 'let waited = 0; for ('),
     loop('const wait = 100 * 2 ** attempt; if (Date.now() + wait > options.deadline) throw error; await sleep(wait);'),

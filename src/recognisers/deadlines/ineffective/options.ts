@@ -121,8 +121,9 @@ function toIneffectiveOption(
   resendingOf: ResendLookup,
 ): IneffectiveOption {
   const span = optionSpan(program, ref, mistake);
-  const hazards =
-    mistake.converted === undefined ? hazardsAt(program, facts, ref, resendingOf) : [WRONG_UNIT, ...hazardsOfAdvice(program, facts, ref)];
+  // A timeout that already fails every call has no healthy traffic to protect.
+  const ofCalls = mistake.does === 'fails-at-once' ? hazardsOfAdvice(program, facts, ref) : hazardsAt(program, facts, ref, resendingOf);
+  const hazards = mistake.converted === undefined ? ofCalls : [WRONG_UNIT, ...ofCalls];
   const changes = markUnsafe(span && mistake.plan?.(span), hazards);
   const { fix, notes = [] } = adviceAt(program, facts, ref);
   return {

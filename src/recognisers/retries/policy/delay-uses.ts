@@ -1,7 +1,7 @@
 /** Finds out what else uses a retry's delay, and where jitter can go so that such code stays right. */
 import { search } from '../../../link/dataflow/index.ts';
 import { LOG_METHOD } from '../../../link/heuristics/index.ts';
-import { contains, nodesIn, readsWriteTarget, syntaxId, usesOfValue } from '../../../link/ir/index.ts';
+import { contains, literalAt, nodesIn, readsWriteTarget, syntaxId, usesOfValue } from '../../../link/ir/index.ts';
 import type { CallEvent, FileUnit, Span, Use, ValueId, WriteEvent } from '../../../link/ir/index.ts';
 import { calleeText, projectCallees, type Program } from '../../../link/values/index.ts';
 import { waitsOfCall } from '../../../models/sleep/index.ts';
@@ -69,18 +69,22 @@ function onlyTests(unit: FileUnit, use: Use): boolean {
   return use.as === 'test' || (isComparison && [by.left, by.right].some((side) => unit.value(side)?.kind === 'constant'));
 }
 
-/** What states the delay but would get no jitter: another read of `this.delay`, or the constant of `sleep(seconds * 1000)`. */
+/** What states the delay but gets no jitter: another read of `this.delay` or `DELAYS[i]`, or the constant in `Math.min(wait, cap)` and `seconds * 1000`. */
 function otherSpellings(unit: FileUnit, id: ValueId, retry: Span): readonly ValueId[] {
   const delay = unit.value(id);
   if (delay === undefined || delay.kind === 'constant') return [];
-  const twins = [...unit.facts.values.keys()].filter((other) => other !== id && syntaxId(unit, other) === syntaxId(unit, id));
+  const isTwin = (other: ValueId): boolean => syntaxId(unit, other) === syntaxId(unit, id) || readsSameElement(unit, other, id);
+  const twins = [...unit.facts.values.keys()].filter((other) => other !== id && isTwin(other));
   const factors = delay.kind === 'binary' && delay.operator === '*' ? [delay.left, delay.right] : [];
-  const isThousand = (factor: ValueId): boolean => {
-    const value = unit.value(factor);
-    return value?.kind === 'constant' && value.value === 1000;
-  };
-  const seconds = factors.some(isThousand) ? factors.filter((factor) => initialiserOf(unit, factor, retry) !== undefined) : [];
-  return [...twins, ...seconds];
+  const call = unit.callOf(id);
+  const capped = call && calleeText(unit, call) === 'Math.min' ? call.arguments.map(({ value }) => value) : [];
+  const parts = factors.some((factor) => literalAt(unit, factor) === 1000) ? factors : capped;
+  return [...twins, ...parts.filter((part) => initialiserOf(unit, part, retry) !== undefined)];
+}
+
+function readsSameElement(unit: FileUnit, one: ValueId, other: ValueId): boolean {
+  const [a, b] = [unit.value(one), unit.value(other)];
+  return a?.kind === 'member' && b?.kind === 'member' && a.object === b.object && a.property === b.property;
 }
 
 /** The value that a use only computes: `wait / 1000`, `Math.round(wait)`, `wait.toFixed()` or a text that holds it. */
