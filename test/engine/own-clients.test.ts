@@ -128,6 +128,28 @@ describe('an entry without an effect', () => {
     expect(await findingsIn({ ...files, 'fallacies.config.json': JSON.stringify({ clients: [entry] }) })).toEqual(without);
   });
 
+  const inJob = (call: string) => `import { Queue, Worker } from 'bullmq';
+    export const add = (order) => new Queue('pay', { defaultJobOptions: { attempts: 5 } }).add('pay', order);
+    new Worker('pay', async ({ data: order }) => { await ${call}; });`;
+  const underLock = (call: string) => `import Redlock from 'redlock';
+    export async function pay(order) { const lock = await new Redlock([]).acquire([order.id], 30000); try { await ${call}; } finally { await lock.release(); } }`;
+
+  it.each([
+    ['require-idempotency-key', inJob('open().take(order)'), 'open', 'client'],
+    ['require-idempotency-key', inJob('new Bank().take(order)'), 'Bank', 'client'],
+    ['require-fencing', underLock('settle(order)'), 'settle', 'remote-call'],
+  ])('keeps the finding of %s that the source of the repository gives: %#', async (rule, use, name, is) => {
+    const files = {
+      'use.js': `import { Bank, open, settle } from './bank.js';\n${use}`,
+      'bank.js': `${OWN.replace('bank.example', 'api.stripe.com/v1')}
+        export const open = () => ({ take: (order) => settle(order) });
+        export class Bank { take(order) { return settle(order); } }`,
+    };
+    const clients = [{ module: 'bank', export: name, is }];
+    expect((await findingsIn(files)).join()).toContain(rule);
+    expect((await findingsIn({ ...files, 'fallacies.config.json': JSON.stringify({ clients }) })).join()).toContain(rule);
+  });
+
   it('differs from one that calls the payment idempotent', async () => {
     const clients = [{ module: '@acme/pay', export: 'charge', is: 'remote-call', effect: 'idempotent' }];
     expect(await findingsIn({ 'use.js': CHARGE, 'fallacies.config.json': JSON.stringify({ clients }) })).toEqual([]);

@@ -33,9 +33,14 @@ export function presumedCallees(program: Program, ref: CallRef): readonly Callee
   const called = callees(program, ref);
   const passed = calleesByCallers(program, ref, called);
   if (passed.every(({ is }) => is === 'function')) return passed;
-  // The source of a described function still shows its effect.
-  const sources = called.flatMap((callee) => undescribedCallees(program, ref, callee)).filter(({ is }) => is === 'function');
-  return [...called.map((callee) => presumedRemote(program, ref, callee) ?? callee), ...sources];
+  return [...called.map((callee) => presumedRemote(program, ref, callee) ?? callee), ...describedSources(program, ref)];
+}
+
+/** The project's functions that an entry of the settings describes. Their source still shows their effect. */
+export function describedSources(program: Program, ref: CallRef): readonly Callee[] {
+  return callees(program, ref)
+    .flatMap((callee) => undescribedCallees(program, ref, callee))
+    .filter(({ is }) => is === 'function');
 }
 
 /**

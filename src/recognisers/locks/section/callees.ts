@@ -6,7 +6,7 @@ import type { Callee, CallRef, FunctionValue, OperationCallee, Program } from '.
 import { isTreatedAsPromise } from '../../../models/calls/index.ts';
 import { onlyFunctions } from '../../../models/entries/index.ts';
 import { operationByVerb, queryHelperOperation } from '../../../models/side-effects/index.ts';
-import { isUnresolvedCallee, presumedRemote, unseenStore } from '../../../models/summaries/index.ts';
+import { describedSources, isUnresolvedCallee, presumedRemote, unseenStore } from '../../../models/summaries/index.ts';
 import { passesIssuedToken } from './tokens.ts';
 import type { Visit } from './visit-state.ts';
 
@@ -16,7 +16,10 @@ export function resolveInSection(visit: Visit, ref: CallRef): { readonly ref: Ca
   // Under a lease, a query wrapper counts as the query. Under other locks it is entered, to find its connection.
   const query = primitive.facts.scope === 'lease' ? queryHelperOperation(program, ref) : undefined;
   if (query !== undefined) return { ref, targets: [query] };
-  const targets = callees(program, ref).map((callee) => presumedOperation(visit, ref, callee) ?? callee);
+  const targets = [
+    ...callees(program, ref).map((callee) => presumedOperation(visit, ref, callee) ?? callee),
+    ...describedSources(program, ref),
+  ];
   if (ref.frame === undefined || !targets.every(({ is }) => is === 'unknown' || is === 'builtin')) return { ref, targets };
   // A long chain of callers can exceed the evaluator's limits, so try again without their arguments.
   const withoutFrame: CallRef = { unit: ref.unit, call: ref.call };
