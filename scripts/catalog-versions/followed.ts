@@ -54,7 +54,22 @@ export const MOST_DOWNLOADED: readonly string[] = [
   'retry-request',
 ];
 
+/** The clients that cause most findings, so their facts are read most often. */
+const MOST_REPORTED = [
+  'ioredis',
+  'redis',
+  '@keyv/redis',
+  'pg',
+  'mysql2',
+  'mongodb',
+  'mongoose',
+  '@prisma/client',
+  'bullmq',
+  'nodemailer',
+  'openai',
+];
+
 /** Less downloaded, but a new major has changed their facts or broken their advice before. */
 const VOLATILE = ['effect', 'svix', '@workos-inc/node'];
 
-export const FOLLOWED: readonly string[] = [...MOST_DOWNLOADED, ...VOLATILE];
+export const FOLLOWED: readonly string[] = [...new Set([...MOST_DOWNLOADED, ...MOST_REPORTED, ...VOLATILE])];
