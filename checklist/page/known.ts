@@ -3,10 +3,12 @@ import type { GuidelineReview, ItemReview, Review } from '../model/review.ts';
 
 const foundNothing = ({ verdict }: ItemReview): boolean => verdict === 'n/a';
 const passes = ({ verdict }: ItemReview): boolean => verdict === 'pass';
-const decidedNothing = ({ evidence }: ItemReview): boolean => evidence.length > 0 && evidence.every(({ verdict }) => verdict === 'unknown');
+const seesNoTimeout = ({ evidence }: ItemReview, { serviceDependencies }: Review): boolean =>
+  evidence.length > 0 &&
+  serviceDependencies.every(({ timeouts }) => timeouts.every(({ state }) => state === 'none' || state === 'default'));
 
 /** A guideline states the first that is true of one of its items. */
-const KNOWN: readonly (readonly [id: string, isTrueOf: (item: ItemReview) => boolean, fact: string])[] = [
+const KNOWN: readonly (readonly [id: string, isTrueOf: (item: ItemReview, review: Review) => boolean, fact: string])[] = [
   ['2.6', foundNothing, 'No transaction or lock was seen'],
   ['3.1', foundNothing, 'No retry or consumer was seen'],
   ['4.1', foundNothing, 'No decision by the clock was seen'],
@@ -14,13 +16,13 @@ const KNOWN: readonly (readonly [id: string, isTrueOf: (item: ItemReview) => boo
   ['5.1', passes, 'No hardcoded internal address was seen'],
   ['6.1', foundNothing, 'No lock was seen'],
   ['7.3', foundNothing, 'No lock was seen'],
-  // Its check is undecided exactly where a service sets no timeout.
-  ['8.3', decidedNothing, 'No request timeout was seen, and so no policy'],
+  ['8.3', seesNoTimeout, 'No request timeout was seen, and so no policy'],
   ['8.1', foundNothing, 'No lock was seen'],
 ];
 
 /** A verdict that a person gave says nothing of what was seen. */
-export function knownOf({ items }: GuidelineReview, { answers = [] }: Review): string | undefined {
+export function knownOf({ items }: GuidelineReview, review: Review): string | undefined {
+  const { answers = [] } = review;
   const unanswered = items.filter(({ id }) => !answers.some(({ item }) => item === id));
-  return KNOWN.find(([id, isTrueOf]) => unanswered.some((item) => item.id === id && isTrueOf(item)))?.[2];
+  return KNOWN.find(([id, isTrueOf]) => unanswered.some((item) => item.id === id && isTrueOf(item, review)))?.[2];
 }

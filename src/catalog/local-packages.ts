@@ -63,7 +63,7 @@ const embedded = [
   'lowdb',
   'nedb',
 ];
-const converting = ['@aws-sdk/util-dynamodb'];
+const converting = ['@aws-sdk/util-dynamodb', 'source-map', 'source-map-js'];
 
 export const localPackages: ReadonlySet<string> = new Set([...files, ...packing, ...hashing, ...embedded, ...converting]);
 

@@ -205,6 +205,30 @@ it.each([
   expect((await idsIn(loading(code))).includes('bounded-fanout')).toBe(isCredited);
 });
 
+it('gives no credit for a deadline that only some callers pass', async () => {
+  const code = `import axios from 'axios';
+    function send(options) { const config = { url: process.env.MAIL_URL }; if (options?.timeoutMs) config.timeout = options.timeoutMs; return axios.request(config); }
+    const load = (req) => send(req.body.sync ? { timeoutMs: 900 } : undefined);`;
+  expect(await idsIn(loading(code))).not.toContain('passed-deadline');
+});
+
+it('gives no credit for a timeout that Octokit ignores', async () => {
+  const files = (version) => ({
+    'package.json': JSON.stringify({ scripts: { start: 'node main.js' }, dependencies: { express: '5', '@octokit/rest': version } }),
+    'main.js': `const github = new (require('@octokit/rest').Octokit)({ request: { timeout: 9000 } });
+      require('express')().get('/', () => github.rest.repos.get({ owner: 'a', repo: 'b' })).listen(80);`,
+  });
+  expect(await idsIn(files('^18.0.0'))).toContain('timeout');
+  const review = await reviewOf(files('^22.0.0'));
+  expect([creditsOf(review), review.findings.filter(({ rule }) => rule.endsWith('-timeout')).length]).toEqual([[], 1]);
+});
+
+it('gives no credit for code that no service loads', async () => {
+  const retried = `import pRetry from 'p-retry';\nexport const load = () => pRetry(() => ${SEND}, { retries: 3 });`;
+  expect(await idsIn(loading(retried))).toContain('retry-limit');
+  expect(await idsIn({ ...server('api', route('/', '0')), 'api/src/importer.js': retried })).not.toContain('retry-limit');
+});
+
 it('names the retry of a payment before another', async () => {
   const retried = (call) => `pRetry(() => ${call}, { retries: 3 })`;
   const review = await reviewOf(

@@ -35,20 +35,12 @@ const LIMITS = 'Static analysis misses most lock, clock and idempotency bugs.';
 /** `given` has the further arguments that give this review again. */
 export function briefPage(review: Review, given: string | undefined, palette: Palette, columns: number = USUAL_WIDTH): string {
   const width = Math.min(columns, MAX_WIDTH);
-  const gaps = notFollowed(review, PLAIN);
-  const page = hasConclusion(review) ? "The full page, with the reviewer's conclusion:" : 'The full page:';
-  const command = visible(spaced(commandFor(review, 'review'), given, '-o review.html'));
-  const closing = [
-    ...hanging('', 0, gaps ? [palette.yellow(`Not followed: ${gaps.words}`), gaps.step] : [palette.dim(LIMITS)], width),
-    // A command stays on one line, so that it can be copied.
-    `${wrap(page, width)}${page.length + command.length < width ? ' ' : '\n'}${palette.cyan(command)}`,
-  ];
   const parts = [
     headLines(review, palette, width),
     noticeLines(review, palette, width),
     briefVerdictLines(glancesOf(review), palette, width),
     agendaLines(review, palette, width),
-    closing,
+    closingLines(review, given, palette, width),
   ];
   return `${parts.flatMap((lines) => (lines.length > 0 ? lines.join('\n') : [])).join('\n\n')}\n`;
 }
@@ -112,4 +104,19 @@ function entryLines(entry: AgendaEntry, work: Work | undefined, palette: Palette
     // A path is never broken, so that it can be clicked.
     ' '.repeat(ENTRY_COLUMN) + palette.cyan(visible(oneLine(placeLabel(entry.at)))),
   ];
+}
+
+function closingLines(review: Review, given: string | undefined, { cyan, dim, yellow }: Palette, width: number): readonly string[] {
+  // A command ends its line and is never broken, so that it can be copied.
+  const withCommand = (lead: string, command: string): string =>
+    `${wrap(lead, width)}${lead.length + command.length < width ? ' ' : '\n'}${cyan(visible(command))}`;
+  const { words, step = '' } = notFollowed(review, PLAIN) ?? {};
+  const describe = /`(fallacies [^`]+)`/.exec(step)?.[1];
+  const page = hasConclusion(review) ? "The full page, with the reviewer's conclusion:" : 'The full page:';
+  return [
+    words && wrap(yellow(`Not followed: ${words}`), width),
+    describe ? withCommand('Describe them:', describe) : step && wrap(`${step.replaceAll('`', '')}.`, width),
+    wrap(dim(LIMITS), width),
+    withCommand(page, spaced(commandFor(review, 'review'), given, '-o review.html')),
+  ].flatMap((line) => line || []);
 }

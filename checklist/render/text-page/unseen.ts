@@ -99,10 +99,10 @@ export function notFollowedLine(review: Review, markup: Markup): string {
         MAX_NAMED,
       )})`,
   );
-  return gaps ? `${markup.strong('Not followed:')} ${gaps.words}. ${gaps.step}` : '';
+  return gaps ? `${markup.strong('Not followed:')} ${gaps.words}. ${withCodeSpans(gaps.step, markup)}.` : '';
 }
 
-/** `placed` gives what follows the name of a gap. */
+/** `placed` gives what follows the name of a gap. The step is as `stepFor` gives it. */
 export function notFollowed(
   review: Review,
   markup: Markup,
@@ -123,7 +123,7 @@ export function notFollowed(
     .filter(({ size }) => size > 0)
     .toSorted((a, b) => b.size - a.size);
   if (named[0] === undefined) return undefined;
-  return { words: named.map(({ words }) => words).join('; '), step: `${withCodeSpans(named[0].step ?? READ_IT, markup)}.` };
+  return { words: named.map(({ words }) => words).join('; '), step: named[0].step ?? READ_IT };
 }
 
 export function unseenBlocks(review: Review, markup: Markup): readonly string[] {

@@ -1,6 +1,7 @@
 /** The ten rows for a terminal: the verdict in a column of its own, then the guideline, and below or beside it what there is to say. */
 import { stripVTControlCharacters } from 'node:util';
 import { VERDICTS } from '../../model/guideline-verdict.ts';
+import type { InPlace } from '../../model/review.ts';
 import { visible } from '../../../src/base/visible.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import type { Palette } from '../../../src/report/palette.ts';
@@ -52,7 +53,7 @@ export function briefVerdictLines(glances: readonly Glance[], palette: Palette, 
   return glances.flatMap((glance) => {
     const { verdict, label, reason, fact, inPlace = [] } = glance;
     const hasCredit = inPlace.length > 0 && (fact === undefined || label === 'For the team' || width >= WIDE);
-    const credit = hasCredit ? `In place: ${inPlace.map(({ name }) => name).join(', ')}` : '';
+    const credit = hasCredit ? `In place: ${inPlace.map(briefCredit).join(', ')}` : '';
     const fallback = verdict === 'holds' ? capitalised(reason) : hasCredit ? '' : 'Nothing was found either way';
     const said = [fact ?? fallback, credit, ratingOf(glance)].map(visible);
     const [lead, title] = [leadOf(glance, palette), palette.bold(visible(glance.title))];
@@ -60,6 +61,11 @@ export function briefVerdictLines(glances: readonly Glance[], palette: Palette, 
     const note = width >= ROOM_FOR_COUNTS ? countOf(glance) : '';
     return [...withNote(lead, TITLE_COLUMN, title, note && palette.dim(note), width), ...hanging('', TITLE_COLUMN, said, width)];
   });
+}
+
+/** Beside "No timeout on 1 of 7 dependencies", a bare "timeouts" would read as its opposite. */
+function briefCredit({ id, name, where }: InPlace): string {
+  return id === 'timeout' ? `${name} ${where}` : name;
 }
 
 /** `✖ Fails           1` */

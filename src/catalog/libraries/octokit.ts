@@ -104,17 +104,18 @@ export default library({
           off: [0],
           evidence: [{ kind: 'source', version: '6.0.2', file: '@octokit/request/dist-node/index.js', says: 'passes all of request to node-fetch, which takes the timeout; 6.1.0 prefers the global fetch' }],
         },
-        {
+        // A lock file often has several versions of @octokit/request, but these two always install one from 8 on.
+        ...([{ package: '@octokit/request', range: '>=8' }, { package: '@octokit/rest', range: '>=20', onlyIfCertain: true }, { package: 'octokit', range: '>=3', onlyIfCertain: true }] as const).map((versions) => ({
           path: 'request.timeout',
           ...msAtBoth,
           coverage: 'call',
           ineffective: 'octokit passes only the signal to fetch',
-          versions: { package: '@octokit/request', range: '>=8' },
+          versions,
           evidence: [
             LAB,
             { kind: 'source', version: '8.4.1', file: '@octokit/request/dist-src/fetch-wrapper.js', says: 'only request.signal and request.redirect are passed on' },
           ],
-        },
+        } as const)),
       ],
       fix: clientFix,
       variants: [onEitherFetch('@octokit/rest', '19.x'), onEitherFetch('octokit', '2.x')],

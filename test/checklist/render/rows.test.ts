@@ -178,6 +178,16 @@ describe('"Not checked"', () => {
   });
 });
 
+it.each([
+  ['{}', true],
+  ['{ signal: globalThis.signal }', false],
+])('says of a call with the options %s that no timeout was seen: %s', async (options, isSaid) => {
+  const root = service('', {
+    'main.js': `const app = require('express')();\n${route('rates', call('rates', options))}\napp.listen(3000);`,
+  });
+  expect((await row(root, 8)).includes('No request timeout was seen')).toBe(isSaid);
+});
+
 it('a row with nothing else to say states what its items know, unless a person answered them', async () => {
   const root = service();
   expect(await row(root, 6)).toContain('For the team | No lock was seen. Ask: ');
