@@ -95,25 +95,21 @@ export function plainTitle(title: string): string {
   return words.replace(/[ .]$/, '');
 }
 
-function untimedDependencies({ systemRisks, pageDependencies }: Review): readonly PageDependency[] {
-  const peers = systemRisks.find(({ id }) => id === 'no-timeout')?.peers ?? [];
-  return peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
-}
-
 const isWhole = ({ timeout }: PageDependency): boolean => timeout === 'no timeout';
 
 /** The fault's title, or its share where that is known: `No timeout on 1 of 7 dependencies`. */
-export function briefFault({ work: { kind, id, title } }: Fault, review: Review): string {
-  const untimed = kind === 'problem' && id === 'no-timeout' ? untimedDependencies(review) : [];
+export function briefFault({ work: { kind, id, title } }: Fault, { pageDependencies }: Review): string {
+  const untimed = kind === 'problem' && id === 'no-timeout' ? pageDependencies.filter(({ lacksTimeout }) => lacksTimeout) : [];
   if (untimed.length === 0) return plainTitle(title);
-  const { length } = review.pageDependencies.filter(({ isPackage }) => !isPackage);
+  const { length } = pageDependencies.filter(({ isPackage }) => !isPackage);
   const share = length === 1 ? 'the only dependency' : `${untimed.length} of ${length} dependencies`;
   return `No timeout on ${untimed.some(isWhole) ? '' : 'some calls to '}${share}`;
 }
 
 /** `No timeout on Redis (13 entry points wait for it) and some calls to Bull`. Undefined if no dependency can be named. */
-function untimedText(review: Review): string | undefined {
-  const untimed = untimedDependencies(review);
+function untimedText({ systemRisks, pageDependencies }: Review): string | undefined {
+  const peers = systemRisks.find(({ id }) => id === 'no-timeout')?.peers ?? [];
+  const untimed = peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
   if (untimed.length === 0) return undefined;
   const waiting = ({ users = [] }: PageDependency): number => users.flatMap(({ entryPoints = [] }) => entryPoints).length;
   const counted = untimed.filter((one) => isWhole(one) && waiting(one) > 0 && one.awaitedByText === undefined);

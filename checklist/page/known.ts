@@ -20,9 +20,13 @@ const KNOWN: readonly (readonly [id: string, isTrueOf: (item: ItemReview, review
   ['8.1', foundNothing, 'No lock was seen'],
 ];
 
-/** A verdict that a person gave says nothing of what was seen. */
+/** Failing that, what an item could not decide. A verdict that a person gave says nothing of what was seen. */
 export function knownOf({ items }: GuidelineReview, review: Review): string | undefined {
-  const { answers = [] } = review;
+  const { answers = [], nothingFound } = review;
+  // Where no call was traced, a retry or a lock may well have been missed.
+  if (nothingFound !== undefined) return undefined;
   const unanswered = items.filter(({ id }) => !answers.some(({ item }) => item === id));
-  return KNOWN.find(([id, isTrueOf]) => unanswered.some((item) => item.id === id && isTrueOf(item, review)))?.[2];
+  const known = KNOWN.find(([id, isTrueOf]) => unanswered.some((item) => item.id === id && isTrueOf(item, review)));
+  const undecided = unanswered.flatMap(({ evidence }) => evidence).find(({ verdict, rule }) => verdict === 'unknown' && rule === undefined);
+  return known?.[2] ?? undecided?.note.replace(/\.$/, '');
 }

@@ -13,7 +13,9 @@ const NEEDS_NO_CODE = 10;
 export function whyUnchecked({ number, items }: GuidelineReview, review: Review): Said | undefined {
   if (number === NEEDS_NO_CODE) return undefined;
   const { blindSpots } = review;
-  const bearing = blindSpots.filter(({ blocks }) => items.some(({ id }) => blocks.includes(id)));
+  const bearing = blindSpots.filter(
+    ({ guidelines, blocks }) => guidelines?.includes(number) ?? items.some(({ id }) => blocks.includes(id)),
+  );
   const hiding = bearing.filter((spot) => unfollowedName(spot, review) !== undefined);
   const names = hiding.flatMap((spot) => unfollowedName(spot, review) ?? []);
   const brief = names.length > 0 ? `Not followed: ${someOf(names, MAX_NAMED)}` : untraced(review);
@@ -38,8 +40,8 @@ function unfollowedName(spot: BlindSpot, { serviceDependencies }: Review): strin
 /** What closes a gap, with commands and settings in backticks and no full stop. Undefined if only reading the code helps. */
 export function stepFor({ kind, reason, package: name }: BlindSpot): string | undefined {
   const command = `fallacies explain ${name ?? ''}`;
-  if (name !== undefined && reason.endsWith(command)) return `Run \`${command}\` to describe its calls`;
-  if (kind === IGNORED_CLIENT) return 'Describe its calls under `clients` in the settings';
+  if (name !== undefined && reason.endsWith(command)) return `To describe its calls, run \`${command}\``;
+  if (kind === IGNORED_CLIENT) return 'Describe its calls in the `clients` setting';
   if (kind === 'unreached code') return 'If a service runs code that was not reached, list its entry file in the `services` setting';
   return kind === MANY_UNRESOLVED_IMPORTS ? 'Generate the missing code, or map its imports with `paths` in a tsconfig' : undefined;
 }

@@ -1,9 +1,8 @@
 /** Writes the parts of a review for a terminal. */
-import { stripVTControlCharacters } from 'node:util';
 import type { ItemVerdict } from '../model/review.ts';
 import type { Palette } from '../../src/report/palette.ts';
 import { visible } from '../../src/base/visible.ts';
-import { wrap } from '../../src/report/wrap.ts';
+import { columnsOf, wrap } from '../../src/report/wrap.ts';
 import type { ListItem, Markup, Row } from './markup.ts';
 import { placeLabel } from './phrases.ts';
 import { citedLine } from './risks.ts';
@@ -22,8 +21,6 @@ const RANGE_WIDTH = 6;
 /** The columns that a grid needs beside its first, and the most that it fills with joined cells. */
 const MIN_GRID_ROOM = 48;
 const MAX_GRID_ROOM = 100;
-
-const widthOf = (text: string): number => stripVTControlCharacters(text).length;
 
 /** Blocks are indented, and wrapped at `width`. */
 export function terminalMarkup(palette: Palette, width: number | undefined): Markup {
@@ -45,19 +42,19 @@ export function terminalMarkup(palette: Palette, width: number | undefined): Mar
 
   /** The first cells form a column if they leave room for the others, which share a line if they fit. */
   function grid(rows: readonly Row[]): string {
-    const column = 4 + Math.max(...rows.map(({ cells: [first = ''] }) => widthOf(first)));
+    const column = 4 + Math.max(...rows.map(({ cells: [first = ''] }) => columnsOf(first)));
     const room = (width ?? Infinity) - column;
     const lines = rows.flatMap(({ cells: [first = '', ...cells] }) => {
       const parts = cells.flatMap((cell) => cell.split('\n')).filter(Boolean);
       const lead = `  ${first}`;
       const joined = parts.join(' · ');
       if (room < MIN_GRID_ROOM) {
-        const fits = widthOf(`${lead}  ${joined}`) <= (width ?? Infinity);
+        const fits = columnsOf(`${lead}  ${joined}`) <= (width ?? Infinity);
         return fits ? `${lead}  ${joined}` : [hang('  ', first), ...parts.map((part) => hang('     ', part, '       '))];
       }
       const indent = ' '.repeat(column);
-      return (widthOf(joined) <= Math.min(room, MAX_GRID_ROOM) ? [joined] : parts).map((part, index) =>
-        wrap((index === 0 ? lead + indent.slice(widthOf(lead)) : indent) + part, width, `${indent}  `),
+      return (columnsOf(joined) <= Math.min(room, MAX_GRID_ROOM) ? [joined] : parts).map((part, index) =>
+        wrap((index === 0 ? lead + indent.slice(columnsOf(lead)) : indent) + part, width, `${indent}  `),
       );
     });
     return lines.map((line) => line.trimEnd()).join('\n');

@@ -18,7 +18,7 @@ export function indexCode({ files, sitesOf, topology }: Pick<SystemInput, 'files
 
   function startsWhenRun(path: string, main: string): boolean {
     const { start } = topology.outlineOf(path);
-    const code = { files: topology.filesUsedBy([main]), entries: [], unserved: [], owns: (): boolean => false };
+    const code = { files: topology.filesUsedBy([main]), entries: [], unserved: [], owns: (): boolean => false, needsUse: true } as const;
     return start !== undefined && runsIn(code, topology)(start);
   }
 

@@ -85,6 +85,7 @@ describe('in a monorepo', () => {
   it.each([
     ["import { put } from 'bus';\nexport const notify = async (event) => { await put(event); };", false],
     ["import { take } from 'bus';\nfor (;;) console.log(await take());", true],
+    ["import * as bus from 'bus';\nfor (const start of Object.values(bus)) start();", true],
   ])('a package is a worker only if it receives: %s', async (code, isWorker) => {
     const kinds = await kindsOf({
       ...user(code),
@@ -131,7 +132,7 @@ describe('a module that git ignores', () => {
     'is listed as not followed where the code waits for it, whether or not it was generated',
     async (generated) => {
       const page = toMarkdown(await reviewWith({ ...CLIENT, ...generated }));
-      expect(page).toMatch(/Not followed:\*\* calls through `generated\/stock\.js` .+ Describe its calls under `clients`/);
+      expect(page).toMatch(/Not followed:\*\* calls through `generated\/stock\.js` .+ Describe its calls in the `clients` setting/);
     },
   );
 
@@ -144,10 +145,10 @@ describe('a module that git ignores', () => {
   });
 
   it.each([
-    ["import { version, greet } from './generated/messages.js';", 'res.send(greet(version));'],
+    ["import { version, greet } from './generated/messages.js';", 'return greet(version);'],
     [
       "import { PrismaClient } from './generated/prisma/index.js';\nconst db = new PrismaClient();",
-      'await db.$connect(); res.json(await db.user.findMany());',
+      'res.json(await db.user.findMany()); await db.$disconnect();',
     ],
   ])('is no gap for %s', async (head, body) => {
     expect(await gapsOf(app(head, body, { '@prisma/client': '6' }))).toEqual([]);

@@ -247,6 +247,7 @@ export function blindSpots(gaps: readonly Gap[], judged: readonly ItemReview[]):
       ...(name !== undefined && { package: name }),
       ...(files > 1 && { files }),
       ...(routes && { routes }),
+      guidelines: guidelines.flatMap(({ number, items }) => (items.some((item) => gapsAffecting(item, [gap]).length > 0) ? number : [])),
       blocks: blocked.filter((item) => gapsAffecting(item, [gap]).length > 0).map(({ id }) => id),
     };
   });

@@ -2,7 +2,7 @@ import type { CheckName, Item } from '../../guidelines/item.ts';
 import type { BlindSpot } from '../../model/review.ts';
 
 /** A blind spot with the kinds of evidence that it can hide. */
-export interface Gap extends Omit<BlindSpot, 'blocks'> {
+export interface Gap extends Omit<BlindSpot, 'blocks' | 'guidelines'> {
   readonly hides: readonly (NonNullable<Item['needs']>[number] | 'source' | 'locks' | 'everything')[];
   /** Checks whose pass or n/a it blocks, besides those that need what it hides. */
   readonly checks?: readonly CheckName[];

@@ -1,11 +1,10 @@
 /** The ten rows for a terminal: the verdict in a column of its own, then the guideline, and below or beside it what there is to say. */
-import { stripVTControlCharacters } from 'node:util';
 import { VERDICTS } from '../../model/guideline-verdict.ts';
 import type { InPlace } from '../../model/review.ts';
 import { visible } from '../../../src/base/visible.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import type { Palette } from '../../../src/report/palette.ts';
-import { wrap } from '../../../src/report/wrap.ts';
+import { columnsOf, wrap } from '../../../src/report/wrap.ts';
 import { openHotspots } from '../html/layout/tally.ts';
 import { capitalised } from '../phrases.ts';
 import { terminalMarkup } from '../terminal-markup.ts';
@@ -22,20 +21,18 @@ export const WIDE = 110;
 const ROOM_FOR_COUNTS = 78;
 const MIN_ROOM = 30;
 
-const widthOf = (text: string): number => stripVTControlCharacters(text).length;
-
 /** `lead` fills the columns before `column` of the first line, and the texts wrap behind it. */
 export function hanging(lead: string, column: number, texts: readonly string[], width: number): readonly string[] {
   const lines = texts.filter(Boolean).flatMap((text) => wrap(text, width - column).split('\n'));
-  return lines.map((line, index) => (index === 0 ? lead + ' '.repeat(Math.max(0, column - widthOf(lead))) : ' '.repeat(column)) + line);
+  return lines.map((line, index) => (index === 0 ? lead + ' '.repeat(Math.max(0, column - columnsOf(lead))) : ' '.repeat(column)) + line);
 }
 
 /** Like `hanging`, with `note` at the right edge of the first line. Where that leaves the text too little room, the note follows it. */
 export function withNote(lead: string, column: number, text: string, note: string, width: number): readonly string[] {
-  const room = width - widthOf(note) - 2;
-  if (note === '' || room - column < Math.min(MIN_ROOM, widthOf(text))) return hanging(lead, column, [text, note], width);
+  const room = width - columnsOf(note) - 2;
+  if (note === '' || room - column < Math.min(MIN_ROOM, columnsOf(text))) return hanging(lead, column, [text, note], width);
   const [first = '', ...rest] = hanging(lead, column, [text], room);
-  return [first + ' '.repeat(Math.max(2, room + 2 - widthOf(first))) + note, ...rest];
+  return [first + ' '.repeat(Math.max(2, room + 2 - columnsOf(first))) + note, ...rest];
 }
 
 /** Everything that the rows say. */

@@ -34,7 +34,7 @@ export function packageOriginsOf(program: Program, unit: FileUnit, id: ValueId):
   return accessesOf(program, unit, id).flatMap((at) => originAt(program, at) ?? []);
 }
 
-/** The paths of the modules that git ignores, and that a value may come from. */
+/** The paths of the modules that git ignores, and that a value may come from. Prisma's client is left out, since the catalog has it. */
 export function ignoredModulesBehind(program: Program, unit: FileUnit, id: ValueId): readonly string[] {
   return accessesOf(program, unit, id).flatMap((at) => ignoredModuleAt(program, at) ?? []);
 }
@@ -71,9 +71,9 @@ function originAt(program: Program, { unit, of, path }: Access): PackageOrigin |
   return { package: target.name, module: target.name + target.subpath, path };
 }
 
-function ignoredModuleAt(program: Program, { unit, of }: Access): string | undefined {
+function ignoredModuleAt(program: Program, { unit, of, path: [name = ''] }: Access): string | undefined {
   const target = typeof of === 'string' ? program.binder.resolve(unit.path, of) : undefined;
-  return target?.kind === 'unresolved' ? target.ignored : undefined;
+  return target?.kind === 'unresolved' && program.catalog.generatorOf(name) === undefined ? target.ignored : undefined;
 }
 
 function throughValue(program: Program, at: Access, value: Value | undefined): readonly Access[] {

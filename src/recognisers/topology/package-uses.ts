@@ -91,7 +91,7 @@ function useOf(program: Program, unit: FileUnit, candidate: Candidate, origin: P
     owners: names.length === 1 ? names : names.slice(0, -1),
     form,
     isWaited,
-    mayBeSync: call !== undefined && mayBeSync(unit, call),
+    mayBeSync: call !== undefined && isReturned(call) && unit.function(call.function)?.async !== true,
     argumentCount: given.length,
     callback: callback?.unit.function(callback.function)?.parameters.map((one) => one.name ?? ''),
     keys: [...members, ...options.map(({ option }) => option)],
@@ -152,11 +152,6 @@ function isGivenConnection(program: Program, unit: FileUnit, call: CallEvent, is
 export function mayGivePromise(unit: FileUnit, call: CallEvent): boolean {
   const isContinued = callsOnReceiver(unit, call.result).some((next) => PROMISE_METHOD.test(unit.callName(next)));
   return !call.construct && (isAwaitedOrReturned(call) || isAwaitedLater(unit, call) || isContinued);
-}
-
-/** A function that is not async may return a plain value. */
-export function mayBeSync(unit: FileUnit, call: CallEvent): boolean {
-  return isReturned(call) && unit.function(call.function)?.async !== true;
 }
 
 function keysOf(value: Abstract): readonly string[] {

@@ -1,12 +1,12 @@
 /** Imports behind which the analysis cannot see. */
 import { filePosition, filesUsedBy, operationsIn } from '../../link/callgraph/index.ts';
 import { LOCK_PACKAGE, QUEUE_PACKAGE, QUEUE_PRODUCT, type PackageKind } from '../../link/heuristics/index.ts';
-import { locate, type FileUnit } from '../../link/ir/index.ts';
+import { isReturned, locate, type FileUnit } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import { calleeOf, type Program } from '../../link/values/index.ts';
 import type { PackageUse, UnknownImport } from './facts.ts';
 import { ignoredModulesBehind } from './package-origin.ts';
-import { isStandardMethod, isUnknownPackage, mayBeSync, mayGivePromise, packageUsesIn } from './package-uses.ts';
+import { isStandardMethod, isUnknownPackage, mayGivePromise, packageUsesIn } from './package-uses.ts';
 
 /** `import './missing'`, generated clients, and uncatalogued packages by their names and their use. One for each package and kind. */
 export function unknownImportsIn(program: Program, unit: FileUnit): readonly UnknownImport[] {
@@ -42,13 +42,13 @@ function byName(program: Program, unit: FileUnit): readonly UnknownImport[] {
     });
 }
 
-/** `await stock.listItems()`, where `stock` comes from a module that git ignores. The settings or the catalog may describe the call. */
+/** `await stock.listItems()`, where `stock` comes from a module that git ignores. A call that is only returned may be `schema.parse(x)`. */
 function ignoredClients(program: Program, unit: FileUnit): readonly UnknownImport[] {
   return unit.facts.calls
-    .filter((call) => mayGivePromise(unit, call) && !mayBeSync(unit, call) && !isStandardMethod(unit.callName(call)))
+    .filter((call) => mayGivePromise(unit, call) && !isReturned(call) && !isStandardMethod(unit.callName(call)))
     .flatMap((call) =>
       ignoredModulesBehind(program, unit, call.callee)
-        .filter(() => calleeOf(program, { unit, call }).is !== 'operation' && program.evaluate({ unit, id: call.callee }).is !== 'library')
+        .filter(() => calleeOf(program, { unit, call }).is !== 'operation')
         .map((name): UnknownImport => ({ kind: 'http', name, isIgnored: true, location: locate(unit, call.span) })),
     );
 }

@@ -2,11 +2,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { toSummary } from '../../../checklist/render/index.ts';
 import { fallacies } from '../../support/real-cli.ts';
-import { DEMO } from './reviews.ts';
+import { DEMO, DEMO_DATE } from './reviews.ts';
 
 const reviewOf = async (...flags) => {
-  const review = JSON.parse((await fallacies(DEMO, 'review', '--json', ...flags)).stdout);
-  return { ...review, date: '2027-01-04', repository: { name: 'shop', commit: '0123456789abcdef' } };
+  const review = JSON.parse((await fallacies(DEMO, 'review', '--json', '--date', DEMO_DATE, ...flags)).stdout);
+  return { ...review, repository: { name: 'shop', commit: '0123456789abcdef' } };
 };
 const [blank, answered] = [await reviewOf('--no-answers'), await reviewOf()];
 const screen = (review, width, colours = false) => toSummary(review, { colours, brief: true, width });
@@ -19,6 +19,11 @@ it('draws ratings, changes and an incomplete run in the same columns', async () 
   const looked = { ...answered.looked, notCheckedInFull: ['orders/src/broken.ts'] };
   const changes = { since: { date: '2026-12-01' }, new: [], fixed: [], unchanged: 9, notCompared: [] };
   await expect(screen({ ...answered, looked, changes }, 80)).toMatchFileSnapshot('screens/answered-80.txt');
+});
+
+it('counts two columns for a wide character', () => {
+  const text = screen({ ...blank, repository: { name: '座席' } }, 80);
+  expect(text.split('\n')[0]).toHaveLength(78);
 });
 
 describe.each([40, 50, 60, 77, 78, 80, 109, 110, 120, 200])('in %i columns', (width) => {

@@ -157,10 +157,17 @@ describe('"Not checked"', () => {
 
   it('names a package that bears on the guideline, and how to describe it', async () => {
     const root = service(BROKER);
-    expect(await row(root, 3)).toMatch(/Not checked \| Not followed: \S+messaging\. Run fallacies explain \S+messaging to describe/);
+    expect(await row(root, 3)).toMatch(
+      /Not checked \| Not followed: \S+messaging\. To describe its calls, run fallacies explain \S+messaging/,
+    );
     expect(await standing(root, 3)).toMatchObject({ verdict: 'not decided', fact: 'Not followed: @acme/messaging' });
     expect((await labels(root))[3]).toBe('For the team');
     expect(await labels(service())).not.toContain('Not checked');
+  });
+
+  it('stays if the guideline is also undecided for another reason', async () => {
+    const root = service(`${BROKER}\n${route('news', call('news', '{ signal: globalThis.signal }'))}`);
+    expect(await row(root, 1)).toMatch(/Not checked \| Not followed: .+ Timeout not known: news/);
   });
 
   it('stands wherever no entry point was traced, but for a gap and guideline 10', async () => {
@@ -186,6 +193,11 @@ it.each([
     'main.js': `const app = require('express')();\n${route('rates', call('rates', options))}\napp.listen(3000);`,
   });
   expect((await row(root, 8)).includes('No request timeout was seen')).toBe(isSaid);
+});
+
+it('a row whose items know nothing for certain says what they could not decide', async () => {
+  const root = service("app.get('/health', (req, res) => res.end());\nprocess.on('SIGTERM', () => globalThis.stop());");
+  expect(await standing(root, 9)).toMatchObject({ label: 'For the team', fact: 'The shutdown code of shop could not be followed' });
 });
 
 it('a row with nothing else to say states what its items know, unless a person answered them', async () => {

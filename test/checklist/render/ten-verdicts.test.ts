@@ -151,7 +151,7 @@ describe('what was not followed', () => {
     const text = await page(
       "const pg = require('@kelp/pg-component').open({});\napp.post('/a', async () => { await pg.query('DELETE FROM stamps'); });",
     );
-    expect(text).toMatch(/Not followed:.+pg-component.+Run `fallacies explain @kelp\/pg-component`/);
+    expect(text).toMatch(/Not followed:.+pg-component.+run `fallacies explain @kelp\/pg-component`/);
     expect(text).toMatch(/^\| \S*kelp\/pg-component \| \? \| \? \|/m);
   });
 
