@@ -232,12 +232,51 @@ it('keeps an unsaved Reopen on a page that was written without the answers', asy
   expect(await status()).toBe('1 answer to save.');
 });
 
+/** A person whose record and browser hold what 0.19.0 left there. */
+async function upgraded(name: string, chair: string) {
+  const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, 'stored', name), 'utf8')) as Record<string, string>;
+  const person = await pageMeeting(browser, chair, { moreCode: PLAIN_CALLS });
+  writeFileSync(path.join(person.root, 'design-review.yml'), stored.record);
+  await person.page.evaluate(`localStorage.setItem(localStorage.key(0), ${JSON.stringify(stored.storage)})`);
+  return person;
+}
+
+function addLinesAbove(root: string, count: number) {
+  const file = path.join(root, 'services/orders/src/main.js');
+  writeFileSync(file, '\n'.repeat(count) + readFileSync(file, 'utf8'));
+}
+
+// 0.19.0 refused Ann's acceptance, and then recorded three more files of hers. Only the receipt of the last one is left.
+// They dismiss two lines, and add a risk whose location she then corrects. One more dismissal is not saved.
+it('forgets the answers that 0.19.0 recorded again, and keeps the one that it refused before', async () => {
+  const ann = await upgraded('saved-again-0.19.0.json', 'Ann');
+  addLinesAbove(ann.root, 1);
+  expect((await ann.run(['answer', 'R2', '--severity', 'high', '--by', 'Bo'])).code).toBe(0);
+  const refusal = [expect.stringContaining('Yours: Accepted · It is rare')];
+  await ann.open();
+  expect([await ann.page.locator('#conflicts li').allInnerTexts(), await ann.status()]).toEqual([refusal, '1 answer to save.']);
+  expect((await ann.run(await ann.save())).code).toBe(0);
+  await ann.open();
+  expect([await ann.page.locator('#conflicts li').allInnerTexts(), await ann.status()]).toEqual([refusal, '']);
+});
+
+it('takes no file of this release for one that had a conflict from 0.19.0', async () => {
+  const ann = await upgraded('saved-again-0.19.0.json', 'Ann');
+  // A mark without a result is a refusal of 0.19.0.
+  writeFileSync(path.join(ann.root, 'design-review.yml'), answersText(ann.root).replace(/answered: .*/, 'answered: 00000000'));
+  await ann.open();
+  expect((await ann.run(await ann.save())).code).toBe(0);
+  writeFileSync(
+    path.join(ann.root, 'design-review.yml'),
+    answersText(ann.root).replace('answered: 00000000', 'answered: 00000000=00000000'),
+  );
+  await ann.open();
+  expect(await ann.page.innerText('#conflicts')).toContain('Yours: Risk · No runbook');
+});
+
 // 0.19.0 has imported Ann's file and then Bo's, and this is what Bo's browser holds.
 it('tells apart the recorded, refused and unsaved answers that 0.19.0 left in the browser', async () => {
-  const stored = JSON.parse(readFileSync(path.join(import.meta.dirname, 'stored/browser-0.19.0.json'), 'utf8')) as Record<string, string>;
-  const bo = await pageMeeting(browser, 'Bo', { moreCode: PLAIN_CALLS });
-  writeFileSync(path.join(bo.root, 'design-review.yml'), stored.record);
-  await bo.page.evaluate(`localStorage.setItem(localStorage.key(0), ${JSON.stringify(stored.storage)})`);
+  const bo = await upgraded('browser-0.19.0.json', 'Bo');
   await bo.open();
   expect([await bo.page.locator('#conflicts li').allInnerTexts(), await bo.status()]).toEqual([
     [

@@ -28,7 +28,7 @@ export interface Edit {
   readonly corrects?: boolean;
   /** When its last change was first saved. */
   readonly savedAt?: string | undefined;
-  /** The times of the later files that had it unchanged. */
+  /** The times of the later files that had it unchanged. Edits that 0.19.0 or earlier saved lack it. */
   readonly savedAgain?: readonly string[] | undefined;
   /** After "Keep mine" on a page that no longer has its field: the states of the entries that it may replace. */
   readonly replaces?: readonly string[] | undefined;

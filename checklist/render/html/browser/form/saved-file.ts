@@ -74,7 +74,7 @@ export function save(): void {
   });
   for (const edit of complete) {
     const sent = [...new Set([...(edit.sent ?? []), ...changedNames(edit)])];
-    const times = edit.savedAt === undefined ? { savedAt: saved } : { savedAgain: [...(edit.savedAgain ?? []), saved] };
+    const times = edit.savedAt === undefined ? { savedAt: saved, savedAgain: [] } : { savedAgain: [...(edit.savedAgain ?? []), saved] };
     edits.set(keyOf(edit), { ...edit, ...times, sent });
   }
   state.saved = saved;

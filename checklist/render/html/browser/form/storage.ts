@@ -1,4 +1,5 @@
 /** Keeps the chair's input in the browser until the record has it. */
+import { withLaterSaves } from './earlier-saves.ts';
 import { keyOf, type Edit } from './edit.ts';
 import { fateOf } from './fate.ts';
 import { data, lastImport } from './page-data.ts';
@@ -34,7 +35,7 @@ export function load(): void {
     const formerly = signed === by.trim() && lastImport(browser ?? by) >= (saved ?? '') ? undefined : stored.formerly;
     edits.clear();
     refused.clear();
-    for (const edit of Object.values(stored.edits ?? {})) {
+    for (const edit of Object.values(stored.edits ?? {}).map((one) => withLaterSaves(one, browser, saved))) {
       const fate = fateOf(edit, browser ?? by);
       if (fate === 'recorded') continue;
       // 0.9.0 noted only that all input was saved.
