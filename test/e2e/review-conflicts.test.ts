@@ -296,6 +296,60 @@ it('tells apart the recorded, refused and unsaved answers that 0.19.0 left in th
   ]);
 });
 
+/** Ann and Bo dismiss the second line of a problem, and Bo's answer is refused. Then the code moves down. */
+async function contestedLine(moved: number) {
+  const ann = await pageMeeting(browser, 'Ann', { moreCode: PLAIN_CALLS });
+  const bo = await ann.join('Bo');
+  const line = 'dismiss dismiss:plaintext@services/orders/src/main.js:24';
+  await choose(ann.page, line, 'Dismiss', 'A tunnel');
+  await choose(bo.page, line, 'Dismiss', 'It is public');
+  expect([(await ann.run(await ann.save())).code, (await bo.run(await bo.save())).code]).toEqual([0, 1]);
+  addLinesAbove(ann.root, moved);
+  await bo.open();
+  return bo;
+}
+
+it.each([1, 3])('shows the dismissal that "Keep mine" replaces, after its line has moved by %i', async (moved) => {
+  const bo = await contestedLine(moved);
+  expect(await bo.page.innerText('#conflicts')).toMatch(/Yours: Dismiss · It is public\s+Recorded by Ann on [\d-]+: Dismissed · A tunnel/);
+  await bo.page.getByRole('button', { name: 'Keep mine' }).first().click();
+  expect((await bo.run(await bo.save())).code).toBe(0);
+  expect((await bo.review()).triage).toMatchObject([{ dismissed: 'It is public', citations: [{ line: 24 + moved }] }]);
+  await expectSettled(bo);
+});
+
+it('shows a new dismissal of a line, though the page had its reason for another line', async () => {
+  const ann = await pageMeeting(browser, 'Ann', { moreCode: `${PLAIN_CALLS}${PLAIN_CALLS.replaceAll('10.0.0', '10.0.1')}` });
+  const line = (number: number) => `dismiss dismiss:plaintext@services/orders/src/main.js:${number}`;
+  await choose(ann.page, line(21), 'Dismiss', 'A tunnel');
+  await ann.run(await ann.save());
+  await ann.open();
+  const bo = await ann.join('Bo');
+  await choose(ann.page, line(24), 'Dismiss', 'A tunnel');
+  await choose(ann.page, line(27), 'Dismiss', 'Local');
+  await choose(bo.page, line(24), 'Dismiss', 'It is public');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  expect(await bo.page.innerText('#conflicts')).toContain('Dismissed · A tunnel (services/orders/src/main.js:24)');
+});
+
+it("keeps the dismissal of a finding beside other people's dismissals of its problem", async () => {
+  const ann = await pageMeeting(browser, 'Ann', { moreCode: PLAIN_CALLS });
+  const bo = await ann.join('Bo');
+  const finding = 'dismiss dismiss:no-timeout@';
+  await choose(ann.page, finding, 'Dismiss', 'A proxy');
+  await choose(bo.page, finding, 'Dismiss', 'The mesh');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await ann.open();
+  await choose(ann.page, 'dismiss dismiss:no-timeout', 'Dismiss', 'The others');
+  await ann.run(await ann.save());
+  await bo.open();
+  expect((await bo.page.innerText('#conflicts')).match(/Dismissed · .*/g)).toEqual(['Dismissed · A proxy']);
+  await bo.page.getByRole('button', { name: 'Keep mine' }).click();
+  expect((await bo.run(await bo.save())).code).toBe(0);
+  expect((await bo.review()).triage.map(({ dismissed }) => dismissed).toSorted()).toEqual(['The mesh', 'The others']);
+});
+
 it('shows every conflict, with no box to scroll', async () => {
   const { ann, bo } = await twoPeople();
   for (let number = 1; number <= 10; number++) {

@@ -108,12 +108,11 @@ export function planImport(
       : storedParts(answer.seen, all, review, citations);
   /** "Keep mine" counts once, and only against what its page knew. */
   const isKept = (answer: SavedAnswer, subject: string): boolean => {
-    const {
-      replaces,
-      ids: [id = ''],
-    } = answer;
+    const { replaces, ids } = answer;
     if (replaces === undefined || history?.wasRecordedSince(subject, replaces.since)) return false;
-    const inTheWay = [entryIn(entries, answer), storedAnswer('triage', problemOf(id), entries, review)];
+    const problem = storedAnswer('triage', problemOf(ids[0] ?? ''), entries, review);
+    const isAssigned = (problem?.values.owner ?? problem?.values.due) !== undefined;
+    const inTheWay = [entryIn(entries, answer), isAssigned ? problem : undefined];
     return inTheWay.every((entry) => entry === undefined || replaces.states.includes(hashOfAnswer(entry, entries)));
   };
   const compared = inTodaysCode(answers, review, citations).map((answer, index): Compared => {

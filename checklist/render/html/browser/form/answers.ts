@@ -2,7 +2,7 @@
 import type { Field, Values } from '../../form/model.ts';
 import { changedNames, type Edit } from './edit.ts';
 import { data, fields, prefilled } from './page-data.ts';
-import { statementsOn, statesAround } from './statements.ts';
+import { namesLine, statementsOn } from './statements.ts';
 import { edits, refused, state, store } from './storage.ts';
 import { isBlank, isSame, labelOf, namesOf, severityOf, textOf } from './values.ts';
 
@@ -98,7 +98,9 @@ export function untick(key: string, choice: string): void {
 export function keep(key: string): void {
   const [edit, field] = [edits.get(key) ?? refused.get(key), fields.get(key)];
   if (edit === undefined) return;
-  const renewed = field ? begunAgain(key, edit, field) : { replaces: statesAround(edit.id) };
+  // The edit's own token follows a line that has moved.
+  const hasField = field !== undefined && (!namesLine(edit.id) || labelOf(field) === edit.label);
+  const renewed = hasField ? begunAgain(key, edit, field) : { replaces: statementsOn(edit.id).map((one) => one.state) };
   edits.set(key, { ...edit, savedAt: undefined, savedAgain: undefined, ...renewed });
   refused.delete(key);
   commit([key]);

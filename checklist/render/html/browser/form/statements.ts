@@ -3,7 +3,7 @@ import type { Signature, Statement } from '../../../../model/page-record.ts';
 import type { Values } from '../../form/model.ts';
 import { changedNames, completed, type Edit } from './edit.ts';
 import { receiptsOf } from './fate.ts';
-import { data } from './page-data.ts';
+import { data, fields } from './page-data.ts';
 import { state } from './storage.ts';
 import { inWords, textOf } from './values.ts';
 
@@ -15,20 +15,26 @@ const problemOf = (id: string): string => subjectOf(id).replace(/@.*/s, '');
 const assigns = ({ values }: Statement): boolean => (values.owner ?? values.due) !== undefined;
 const isPartOf = (part: Values, whole: Values): boolean => NAMES.every((name) => !part[name] || textOf(part, name) === textOf(whole, name));
 
-/** The dismissal of one place also meets the owner of its problem. */
-export function statementsOn(id: string): readonly Statement[] {
-  return data.statements.filter((one) => one.about.includes(subjectOf(id)) || (assigns(one) && one.about.includes(problemOf(id))));
-}
+/** `dismiss:plaintext@src/a.ts:4`. On a later page, that line may hold another place. */
+export const namesLine = (id: string): boolean => /@.*:\d+$/s.test(id);
 
-/** The states of all entries that the answer to this id can change. */
-export function statesAround(id: string): readonly string[] {
-  return [...new Set(data.statements.flatMap((one) => (one.about.includes(problemOf(id)) ? one.state : [])))];
+/**
+ * All that the answer to this id can replace or close: a conflict shows these, and "Keep mine" replaces no others.
+ * The dismissal of one place meets the owner of its problem, and all of the problem if the page cannot tell which place it is.
+ */
+export function statementsOn(id: string): readonly Statement[] {
+  const ofProblem = data.statements.filter(({ about }) => about.includes(problemOf(id)));
+  const isOwn = ({ about }: Statement): boolean => about.includes(subjectOf(id));
+  const isFound = !namesLine(id) && (fields.has(`dismiss ${id}`) || ofProblem.some(isOwn));
+  return isFound ? ofProblem.filter((one) => isOwn(one) || assigns(one)) : ofProblem;
 }
 
 /** Those that were recorded after the edit was begun, and say something else. */
 function newsFor(edit: Edit): readonly Statement[] {
-  const known = [completed(edit), ...(edit.shown?.map(({ values }) => values) ?? [edit.base ?? {}])];
-  return statementsOn(edit.id).filter(({ values }) => !known.some((one) => isPartOf(values, one)));
+  const known = [{ values: completed(edit) }, ...(edit.shown ?? [{ values: edit.base ?? {} }])];
+  const isKnown = ({ values, where }: Statement): boolean =>
+    known.some((one: Pick<Statement, 'values' | 'where'>) => isPartOf(values, one.values) && (one.where ?? where) === where);
+  return statementsOn(edit.id).filter((one) => !isKnown(one));
 }
 
 /** `Recorded by Ann on 2027-01-08: Dismissed · The proxy ends requests` */
