@@ -29,18 +29,19 @@ const REASON_REQUESTS: ReadonlyMap<string, string> = new Map([
 const FIRST_DAY = '2000-01-01';
 
 /** The first fault, in the order of the inputs. Without `today`, an acceptance may have ended. */
-export function faultOf(answer: GivenAnswer, today = FIRST_DAY): AnswerFault | undefined {
+export function faultOf(answer: GivenAnswer, today?: string): AnswerFault | undefined {
   return INPUTS.map((name) => ({ name, message: requestFor(name, answer, today) })).find(({ message }) => message !== '');
 }
 
-function requestFor(name: Input, answer: GivenAnswer, today: string): string {
+function requestFor(name: Input, answer: GivenAnswer, today: string | undefined): string {
   const { judgement = '' } = answer;
   const text = answer[name]?.trim() ?? '';
-  const isDayFrom = (first: string): boolean => (typedDate(text) ?? '') >= first;
+  const isDayFrom = (first = FIRST_DAY): boolean => (typedDate(text) ?? '') >= first;
   if (text.includes('\uFFFD')) return 'Replace the character \uFFFD, which stands for one that was lost.';
   if (name === 'title') return answer.title !== undefined && text === '' ? 'Say what can go wrong.' : '';
-  if (name === 'due') return text === '' || isDayFrom(FIRST_DAY) ? '' : 'Give a whole date, or delete it.';
-  if (name === 'expires') return judgement !== 'accepted' || isDayFrom(today) ? '' : 'Give the last day of the acceptance, today or later.';
+  if (name === 'due') return text === '' || isDayFrom() ? '' : 'Give a whole date, or delete it.';
+  if (name === 'expires')
+    return judgement !== 'accepted' || isDayFrom(today) ? '' : `Give the last day of the acceptance, ${today ?? 'today'} or later.`;
   if (name !== 'why') return '';
   // The answers file would read `dismissed: no` as the opposite.
   if (judgement === 'dismiss' && (YES.test(text) || NO.test(text))) return 'Say why this is no problem, in more than a yes or a no.';

@@ -58,3 +58,19 @@ it('records the rest of a file with a bad answer, and hands that one back to its
   await open();
   expect([await page.locator('#conflicts li').allInnerTexts(), await status()]).toEqual([[expect.stringContaining('A proxy')], '']);
 });
+
+it('takes for today the day that the import does, also in the evening in Los Angeles', async () => {
+  const { page, run, open, save } = await pageMeeting(browser);
+  const evening = new Date('2099-01-10T02:00:00Z');
+  const then = { SOURCE_DATE_EPOCH: String(evening.getTime() / 1000) };
+  await (await page.context().newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'America/Los_Angeles' });
+  await page.clock.setFixedTime(evening);
+  await run(['answer', '--risk', 'No backup', '--severity', 'high', '--reason', 'Never restored']);
+  await open(then);
+  expect(await page.evaluate('new Date().getDate()')).toBe(9);
+  await choose(page, 'risk', 'Accepted', 'Until tonight');
+  await page.locator('[name=expires]').fill('2099-01-09');
+  expect(await page.innerText('#waiting')).toContain('Give the last day of the acceptance, 2099-01-10 or later.');
+  await page.locator('[name=expires]').fill('2099-01-10');
+  expect((await run(await save(), then)).code).toBe(0);
+});

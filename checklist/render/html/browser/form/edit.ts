@@ -40,8 +40,6 @@ export interface Lack {
   readonly message: string;
 }
 
-const MINUTE = 60_000;
-
 export const keyOf = ({ kind, id }: Edit): string => `${kind} ${id}`;
 
 /** The code or the record has changed since it was begun. */
@@ -70,8 +68,8 @@ export function lackOf(edit: Edit): Lack | undefined {
   if (obstacle) return { message: plain(obstacle) };
   if (takesBack && kind !== 'closure') return undefined;
   const inputs = Object.fromEntries(namesOf(kind, values).map((name) => [name, textOf(completed(edit), name)]));
-  const now = new Date();
-  const today = new Date(now.getTime() - now.getTimezoneOffset() * MINUTE).toISOString().slice(0, 'YYYY-MM-DD'.length);
+  // In UTC, like every date of the record.
+  const today = new Date().toISOString().slice(0, 'YYYY-MM-DD'.length);
   return faultOf({ ...inputs, judgement: judgementOf(edit) }, today);
 }
 
