@@ -169,6 +169,29 @@ it('does not undo a second Reopen with the dismissal that was kept after the fir
   await expectSettled(bo);
 });
 
+it('hands back the second of two reasons that one person gives for the same place', async () => {
+  const bo = await pageMeeting(browser, 'Bo', { moreCode: PLAIN_CALLS });
+  const finding = 'dismiss dismiss:no-timeout@';
+  await choose(bo.page, finding, 'Dismiss', 'A proxy');
+  await bo.run(await bo.save());
+  await bo.open();
+  await press(bo.page, 'dismissal', 'Edit');
+  await input(bo.page, 'dismissal', 'why').fill('The mesh');
+  const ann = await bo.join('Ann');
+  await choose(ann.page, 'dismissal', 'Reopen');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  await choose(bo.page, finding, 'Dismiss', 'A gateway');
+  await bo.page.getByRole('button', { name: 'Keep mine' }).click();
+  const { code, stdout } = await bo.run(await bo.save());
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/yours: dismissed "The mesh", by Bo\s+The file also gives another reason/)]);
+  await bo.open();
+  expect(await bo.page.innerText('#conflicts')).toMatch(/Yours: The mesh\s+Recorded by Bo on [\d-]+: Dismissed · A gateway/);
+  await bo.page.getByRole('button', { name: 'Keep mine' }).click();
+  expect([(await bo.run(await bo.save())).code, (await bo.review()).triage]).toMatchObject([0, [{ dismissed: 'The mesh' }]]);
+  await expectSettled(bo);
+});
+
 it('keeps a conflict while another answer to the same risk is recorded', async () => {
   const bo = await contestedRisk();
   await bo.run(['answer', 'no-backup', '--reopen']);

@@ -6,6 +6,7 @@ import { entryOf, type Entry } from './entries.ts';
 import { isAsShown } from './merged-fields.ts';
 import { takesBack, type SavedAnswer } from './request.ts';
 import { describe, SAID_KEYS } from './said.ts';
+import type { Seen } from './seen.ts';
 
 export interface Conflict {
   readonly id: string;
@@ -17,6 +18,8 @@ export interface Conflict {
   readonly advice: string;
 }
 
+type Said = Omit<SavedAnswer, 'ids' | 'seen'>;
+
 /** What stands in an answer's way. */
 interface Rival {
   /** The whole entry of the answer's subject. */
@@ -27,20 +30,17 @@ interface Rival {
   readonly writer: Signature | undefined;
 }
 
-export function conflictWords(answer: SavedAnswer, rival: Rival, authors: Authors): Pick<Conflict, 'place' | 'stored' | 'saved'> {
-  const { cited, sites, section } = answer.seen;
-  const [place] = cited ?? sites ?? [];
-  return {
-    ...(place && { place: formatPlace(place) }),
-    stored: keptWords(answer, rival, authors),
-    saved: takesBack(answer) ? withdrawal(answer) : describe(answer, section),
-  };
+/** `stored` is left empty. `seen` is undefined for an answer whose token is damaged. */
+export function refusalOf(id: string, answer: Said, seen: Seen | undefined, advice: string): Conflict {
+  const [place] = seen?.cited ?? seen?.sites ?? [];
+  const saved = takesBack(answer) ? withdrawal(answer) : describe(answer, seen?.section);
+  return { id, ...(place && { place: formatPlace(place) }), stored: '', saved, advice };
 }
 
 const withdrawal = ({ by, on }: Signature): string => ['withdrawn', by && `by ${by}`, on && `on ${on}`].filter(Boolean).join(', ');
 
 /** The parts that the page did not show: `owner "ops", by Ann, on 2027-01-08`. */
-function keptWords(answer: SavedAnswer, { entry, kept, writer = {} }: Rival, authors: Authors): string {
+export function keptWords(answer: SavedAnswer, { entry, kept, writer = {} }: Rival, authors: Authors): string {
   const { answers, sites, shown = {} } = answer.seen;
   if (kept === undefined) return answers.some(Boolean) ? withdrawal(writer) : 'nothing';
   const { by, on } = entry?.values ?? {};

@@ -7,7 +7,7 @@ import { hasOtherLocation, withLocation, type FileVersions } from './added-risks
 import type { Context } from './apply-request.ts';
 import { Authors } from './authored-parts.ts';
 import type { Plan } from './change-record.ts';
-import { conflictWords, type Conflict } from './conflicts.ts';
+import { keptWords, refusalOf, type Conflict } from './conflicts.ts';
 import { isInForce } from './dismissed-lines.ts';
 import { contestOf } from './dismissed-work.ts';
 import { recordedIds, type Entry } from './entries.ts';
@@ -20,23 +20,16 @@ import { peopleOf } from './risk-signature.ts';
 import { SAID_KEYS } from './said.ts';
 import { SaveHistory, stateOf, subjectOf, type Mark } from './save-history.ts';
 import { reopensRisk, riskRequests, withdrawsRisk, type Accepted } from './saved-risks.ts';
-import { dismissesNewLine, splitDismissals, triageRequest } from './saved-triage.ts';
+import { dismissesNewLine, displacedDismissals, splitDismissals, triageRequest } from './saved-triage.ts';
 import { coveringRiskOf, hashOfAnswer, hashOfText, problemOf, saidBy, storedAnswer, storedParts } from './seen.ts';
 import { printedId } from '../../../src/base/short-id.ts';
 import { inTodaysCode } from './todays-code.ts';
 
-/** An answer that no record could take. */
-export interface BadAnswer {
-  readonly id: string;
-  readonly place?: string | undefined;
-  readonly said: string;
-  readonly fault: string;
-}
-
 /** The content of a file that the HTML page saved. */
 export interface SavedAnswers {
   readonly answers: readonly SavedAnswer[];
-  readonly bad: readonly BadAnswer[];
+  /** The answers that no record could take, with the page's ids. */
+  readonly bad: readonly Conflict[];
   readonly by: string | undefined;
   /** The file names nobody, so `by` is whoever imports it. */
   readonly isUnsigned: boolean;
@@ -81,16 +74,19 @@ type ImportContext = Context & { readonly review: Review; readonly versionsOf: F
 type Decision = 'unchanged' | 'record' | { readonly advice: string; readonly kept?: Entry | undefined };
 
 const SHORT_DIGITS = 8;
+const DISPLACED = 'The file also gives another reason for the same code. Your next page lets you choose between the two.';
 
 /** The answers with the ids in `overwrite` replace what was recorded meanwhile. */
 export function planImport(
-  { answers: given, bad, by, saved, isUnsigned, browser, formerly }: SavedAnswers,
+  { answers: given, bad: unreadable, by, saved, isUnsigned, browser, formerly }: SavedAnswers,
   overwrite: readonly string[],
   entries: readonly Entry[],
   context: ImportContext,
 ): ImportPlan {
   const { review, serviceReview, citations, date } = context;
   const answers = splitDismissals(given, citations).map((answer) => withLocation(answer, entries, context));
+  const displaced = displacedDismissals(given, answers).map((one) => refusalOf(one.ids[0] ?? '', one, one.seen, DISPLACED));
+  const bad = [...unreadable, ...displaced];
   const service = serviceReview?.service;
   const services = review.services.map(({ name }) => name);
   const history =
@@ -210,9 +206,9 @@ export function planImport(
         if (typeof decision === 'string') return [];
         const { kept = stored[0], advice } = decision;
         const writer = authors.writerOf(subject, stateOf(stored, entries));
-        return { id: idOf(answer), ...conflictWords(answer, { entry, kept, writer }, authors), advice };
+        return { ...refusalOf(idOf(answer), answer, answer.seen, advice), stored: keptWords(answer, { entry, kept, writer }, authors) };
       }),
-      ...bad.map(({ id, place, said, fault }) => ({ id: shortened(id), ...(place && { place }), stored: '', saved: said, advice: fault })),
+      ...bad.map((one) => ({ ...one, id: shortened(one.id) })),
     ],
     finish: (recorded) => {
       if (history === undefined || by === undefined) return recorded;

@@ -45,7 +45,7 @@ export interface SavedAnswer extends Request {
   readonly replaces?: { readonly states: readonly string[]; readonly since: string };
 }
 
-export function takesBack({ withdrawn, remove }: SavedAnswer): boolean {
+export function takesBack({ withdrawn, remove }: Pick<SavedAnswer, 'withdrawn' | 'remove'>): boolean {
   return withdrawn === true || remove === true;
 }
 

@@ -30,6 +30,13 @@ export function splitDismissals(answers: readonly SavedAnswer[], citations: Cita
   return [...answers.filter(({ seen }) => !seen.sites), ...[...bySubject.values()].map(([first]) => first)];
 }
 
+/** The reasons that `splitDismissals` has left no place for. */
+export function displacedDismissals(given: readonly SavedAnswer[], split: readonly SavedAnswer[]): readonly SavedAnswer[] {
+  const isLeft = ({ seen, dismissed }: SavedAnswer): boolean =>
+    split.some((one) => one.dismissed === dismissed && seen.ids.includes(one.seen.ids[0]));
+  return given.filter((answer) => answer.seen.sites && answer.dismissed !== undefined && !isLeft(answer));
+}
+
 function breadthOf({ ids: [id = ''] }: SavedAnswer): number {
   return id.includes('@') ? 0 : 1;
 }

@@ -1,8 +1,14 @@
 /** Records the answers of a saved page. One that the file refuses does not hold back the others. */
-import type { Context, Entry, ImportPlan, SavedAnswer, SavedAnswers } from '../../../checklist/answers/record/index.ts';
+import {
+  refusalOf,
+  type Context,
+  type Entry,
+  type ImportPlan,
+  type SavedAnswer,
+  type SavedAnswers,
+} from '../../../checklist/answers/record/index.ts';
 import { InputError } from '../../base/input-error.ts';
 import type { Outcome, Recorder } from './recorder.ts';
-import { badAnswer } from './saved-page.ts';
 
 type Planner = (page: SavedAnswers, entries: readonly Entry[], context: Context) => ImportPlan;
 
@@ -45,6 +51,6 @@ function withAnswers(page: SavedAnswers, more: readonly SavedAnswer[], check: (a
       return withAnswers(withAnswers(page, more.slice(0, half), check), more.slice(half), check);
     }
     const fault = error.message.replace(/^nothing was recorded\n|^entry \d+: /gm, '').replaceAll('\n', '; ');
-    return { ...page, bad: [...page.bad, badAnswer(first.ids[0] ?? '', first, first.seen, fault)] };
+    return { ...page, bad: [...page.bad, refusalOf(first.ids[0] ?? '', first, first.seen, fault)] };
   }
 }

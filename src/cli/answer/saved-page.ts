@@ -1,11 +1,10 @@
 /** Reads the file that "Save answers" downloads from the HTML page. */
 import { faultOf } from '../../../checklist/index.ts';
-import { formatPlace, isSaveTime } from '../../../checklist/answers/index.ts';
+import { isSaveTime } from '../../../checklist/answers/index.ts';
 import {
   changedKeys,
-  describe,
   readToken,
-  type BadAnswer,
+  refusalOf,
   type Request,
   type SavedAnswer,
   type SavedAnswers,
@@ -105,7 +104,7 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
       return answerOf(entry, seen, chair);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      return badAnswer(entry.id, { ...textsOf(entry), by: chair ?? '' }, seen, error.message);
+      return refusalOf(entry.id, { ...textsOf(entry), by: chair ?? '' }, seen, error.message);
     }
   });
   const { repository, service, ...code } = page;
@@ -120,13 +119,8 @@ export function readSavedPage(json: unknown, author: () => string | undefined, f
     formerly: formerly?.normalize().trim(),
     saved: saved ?? timeInName(fileName),
     answers: read.filter((one) => 'seen' in one),
-    bad: read.filter((one) => 'fault' in one),
+    bad: read.filter((one) => 'advice' in one),
   };
-}
-
-export function badAnswer(id: string, said: Parameters<typeof describe>[0], seen: Seen | undefined, fault: string): BadAnswer {
-  const [place] = seen?.cited ?? seen?.sites ?? [];
-  return { id, place: place && formatPlace(place), said: describe(said, seen?.section), fault };
 }
 
 function textsOf(entry: object): Readonly<Partial<Record<string, string>>> {
