@@ -48,4 +48,6 @@ export interface PageRecord {
   readonly statements: readonly Statement[];
   /** Takes the id of a field and its token. */
   readonly obstacles: (id: string, token: string) => Obstacles | undefined;
+  /** Whether the import ends this risk once none of its places is a risk. */
+  readonly endsWithPlaces: (risk: string) => boolean;
 }

@@ -70,6 +70,26 @@ it.each([
   expect(await rows()).toEqual(live);
 });
 
+it.each([
+  ['names no risk', [], 'Partly met (by Cy)'],
+  ['names the risk', ['--risks', 'half-done'], 'Fails (rated partly met)'],
+])('shows whether Fine at its only hotspot ends a risk, beside a rating that %s', async (_, flags, verdict) => {
+  const { page, run, open, save } = await pageMeeting(browser);
+  await page.locator('[data-field^="place"]').first().getByRole('checkbox', { name: 'Risk' }).click();
+  await page.locator('[data-inputs^="place"] [name=title]').first().fill('Half done');
+  await page.locator('[data-inputs^="place"] [name=severity]').first().selectOption('medium');
+  await run(await save());
+  expect((await run(['answer', '--service', 'orders', 'G7', '--rating', 'partly', '--why', 'Seen', '--by', 'Cy', ...flags])).code).toBe(0);
+  await open();
+  await page.locator('[data-field^="place"]:has(:checked)').first().getByRole('checkbox', { name: 'Fine' }).click();
+  await page.keyboard.type('One writer');
+  const row = async () => (await page.innerText('#row-7 td:nth-child(2)')).replace(/\s+/g, ' ').trim();
+  expect(await row()).toBe(verdict);
+  expect((await run(await save())).code).toBe(0);
+  await open();
+  expect(await row()).toBe(verdict);
+});
+
 it('names what still fails a row, though it is listed under another guideline', async () => {
   const root = path.join(scratch(), 'demo');
   cpSync(DEMO, root, { recursive: true });

@@ -11,6 +11,7 @@ import { recordedIds, type Entry } from './entries.ts';
 import { obstacleTo } from './obstacles.ts';
 import { currentId } from './page-places.ts';
 import { receiptsIn } from './save-history.ts';
+import { hasOnlyPageTexts } from './saved-risks.ts';
 import { entriesOf, readToken } from './seen-tokens.ts';
 import { hashOfAnswer, storedAnswer } from './seen.ts';
 
@@ -25,7 +26,9 @@ export function pageRecord(review: Review, root: string, citations: Citations = 
     );
     return (giving ?? withdrawing) === undefined ? undefined : { giving, withdrawing };
   };
-  return { receipts: receiptsIn(entries, review.service), statements: statementsOf(entries, review, citations), obstacles };
+  const endsWithPlaces = (id: string): boolean =>
+    entries.some((entry) => entry.section === 'risks' && entry.id === id && hasOnlyPageTexts(entry, entries, review));
+  return { receipts: receiptsIn(entries, review.service), statements: statementsOf(entries, review, citations), obstacles, endsWithPlaces };
 }
 
 function statementsOf(entries: readonly Entry[], review: Review, citations: Citations): readonly Statement[] {

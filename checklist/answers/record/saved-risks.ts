@@ -10,7 +10,7 @@ import { recordedIds, type Entry } from './entries.ts';
 import { currentId, riskDefaults } from './page-places.ts';
 import { takesBack, type Request, type SavedAnswer } from './request.ts';
 import { describeClosed, hasConfirmedOutcome, isClosed } from './risk-outcome.ts';
-import { coveringRiskOf } from './seen.ts';
+import { coveringRiskOf, type Seen } from './seen.ts';
 
 /** A saved answer that is to be recorded. */
 export interface Accepted {
@@ -74,26 +74,39 @@ function closedAnswers(accepted: readonly Accepted[], entries: readonly Entry[],
   });
 }
 
+function namersOf({ id }: Entry, entries: readonly Entry[]): readonly Entry[] {
+  return entries.filter(({ values }) => [values.risk, values.duplicateOf, ...(values.risks ?? [])].includes(id));
+}
+
+function idsOf(entries: readonly Entry[], review: Review): readonly string[] {
+  return entries.flatMap(recordedIds).map((id) => currentId(id, review));
+}
+
+/** It has no text for which the page has no box, and only places rely on it, so it ends with their answers. `shown` is what an earlier page gave its risks. */
+export function hasOnlyPageTexts(risk: Entry, entries: readonly Entry[], review: Review, shown: readonly Seen['risk'][] = []): boolean {
+  const { reason = '', fix, ticket, outcome } = risk.values;
+  const namers = namersOf(risk, entries);
+  const defaults = [...idsOf(namers, review).map((id) => riskDefaults(id, review)), ...shown];
+  const isDefault = guidelineOfAddedRisk(risk.id) ? reason.startsWith(ADDED) : defaults.some((one) => one?.reason === reason);
+  return isDefault && (fix ?? ticket ?? outcome) === undefined && namers.every(({ section }) => section === 'hotspots');
+}
+
 /** Takes the answers to places and risks. Removals may repeat. */
 export function riskRequests(
   accepted: readonly Accepted[],
   entries: readonly Entry[],
   { review, date, isChairsAlone }: RiskContext,
 ): readonly Request[] {
-  const namersOf = ({ id }: Entry): readonly Entry[] =>
-    entries.filter(({ values }) => [values.risk, values.duplicateOf, ...(values.risks ?? [])].includes(id));
-  const idsOf = (all: readonly Entry[]): readonly string[] => all.flatMap(recordedIds).map((id) => currentId(id, review));
   const answersOn = (risk: Entry): readonly Accepted[] => accepted.filter(({ entry }) => entry?.values.risk === risk.id);
-  /** It has no text for which the page has no box, and only places rely on it. */
-  const isOfPage = (risk: Entry): boolean => {
-    const { reason = '', fix, ticket, outcome } = risk.values;
-    const namers = namersOf(risk);
-    const defaults = [...idsOf(namers).map((id) => riskDefaults(id, review)), ...answersOn(risk).map(({ answer }) => answer.seen.risk)];
-    const isDefault = guidelineOfAddedRisk(risk.id) ? reason.startsWith(ADDED) : defaults.some((one) => one?.reason === reason);
-    return isDefault && (fix ?? ticket ?? outcome) === undefined && namers.every(({ section }) => section === 'hotspots');
-  };
+  const isOfPage = (risk: Entry): boolean =>
+    hasOnlyPageTexts(
+      risk,
+      entries,
+      review,
+      answersOn(risk).map(({ answer }) => answer.seen.risk),
+    );
   const unanswered = (risk: Entry): readonly string[] =>
-    idsOf(namersOf(risk)).filter((id) => !answersOn(risk).some(({ answer }) => answer.seen.ids.includes(id)));
+    idsOf(namersOf(risk, entries), review).filter((id) => !answersOn(risk).some(({ answer }) => answer.seen.ids.includes(id)));
   const removal = (section: 'risks' | 'hotspots', id: string): Request => ({ ...about(section, id), remove: true });
   const ending = (risk: Entry, answer: SavedAnswer): Request =>
     isChairsAlone(risk) ? removal('risks', risk.id) : rejection(risk.id, answer);

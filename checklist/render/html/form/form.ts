@@ -62,7 +62,7 @@ export function htmlForm(review: Review, sources: FormSources | undefined, marku
     risk: (risk) =>
       risk.origin === 'risk'
         ? controls(
-            { kind: 'risk', id: risk.id, text: risk.what, guideline: guidelineOf(risk), raisedAt: raisedAt(risk, review) },
+            { kind: 'risk', id: risk.id, text: risk.what, guideline: guidelineOf(risk), raisedAt: raisedAt(risk, review, sources) },
             RISK_ENDS,
           )
         : NO_CONTROLS,
@@ -116,16 +116,10 @@ function placeControls(
   return fields.controls({ kind: 'place', id, text, where: placeLabel(at), guideline, severity, risk: risk && `risk ${risk}` }, ANSWERS);
 }
 
-/** Empty if the risk has a reviewer's texts, or if more than places rely on it. The import then leaves it open. */
-function raisedAt(
-  { id, reason = '', fix, ticket, proposed, proposedOutcome, expiredAcceptance }: ReviewerRisk,
-  review: Review,
-): readonly string[] {
-  const { pageQuestions, hotspotAnswers = [], triage = [], decisions = [], plannedActions = [], guidelines } = review;
-  const naming = [...decisions, ...plannedActions, ...guidelines.flatMap(({ rating }) => rating ?? [])];
-  const isNamed = triage.some(({ risk }) => risk === id) || naming.some(({ risks }) => risks?.includes(id));
-  const hasOwnReason = !pageQuestions.some(({ question }) => reason.endsWith(`"${question}"`));
-  if (isNamed || hasOwnReason || (fix ?? ticket ?? proposed ?? proposedOutcome ?? expiredAcceptance) !== undefined) return [];
+/** Empty if the import leaves the risk open, whatever its places are given. */
+function raisedAt({ id, proposed }: ReviewerRisk, review: Review, sources: FormSources | undefined): readonly string[] {
+  if (proposed || !sources?.record.endsWithPlaces(id)) return [];
+  const { pageQuestions, hotspotAnswers = [] } = review;
   const members = new Set(pageQuestions.flatMap(({ places }) => places.flatMap((place) => place.members ?? [])));
   const covered = hotspotAnswers.flatMap(({ risk, fingerprint, also = [] }) => (risk === id ? [fingerprint, ...also] : []));
   return covered.filter((one) => !members.has(one)).map((one) => `place ${one}`);
