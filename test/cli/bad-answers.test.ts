@@ -33,6 +33,8 @@ it.each([
   ],
   ['no-timeout', { due: 'soon' }, /Give a whole date, or delete it\./],
   [ADDED, { title: ' ', owner: 'ops' }, /Say what can go wrong\./],
+  // Only the attempt to record it finds this fault.
+  [ADDED, { title: 'No runbook', outcome: 'fixed', expires: '2099-01-31' }, /`expires` needs `outcome: accepted`/],
   ['G2', { rating: 'met', seen: 'x' }, /G2 is damaged/],
 ])('records the other answers, and names the bad one to %s', async (id, said, message) => {
   const root = placesProject();
