@@ -1,17 +1,13 @@
 /** Why the record cannot take a saved answer, even with `--overwrite`. The page asks the same of each of its fields. */
-import type { Citations } from '../../citations/index.ts';
 import type { Review } from '../../model/review.ts';
+import type { Context } from './apply-request.ts';
 import type { Entry } from './entries.ts';
 import { takesBack, type SavedAnswer } from './request.ts';
 import { riskObstacle } from './saved-risks.ts';
 import { triageObstacle } from './saved-triage.ts';
 
-interface Today {
-  /** That of the page's subject. */
-  readonly review: Review;
-  readonly citations: Citations;
-  readonly date: string;
-}
+/** `review` is that of the page's subject. */
+type Today = Pick<Context, 'citations' | 'date'> & { readonly review: Review };
 
 export function isAssignment({ seen: { section, cited, sites } }: SavedAnswer): boolean {
   return !cited && !sites && !isJudgement(section);

@@ -84,10 +84,7 @@ export class SaveHistory {
     this.#save = save;
     this.#services = [undefined, save.service, ...services];
     const marks = importsIn(entries, this.#services).flatMap((one) => one.marks.map((mark) => ({ ...one, ...mark })));
-    this.#marks = groupBy(
-      marks.sort((a, b) => Number(a.saved > b.saved) - Number(a.saved < b.saved)),
-      ({ subject }) => subject,
-    );
+    this.#marks = groupBy(marks, ({ subject }) => subject);
   }
 
   /** Whether a file that the chair saved later also answered it. */
@@ -166,13 +163,11 @@ export class SaveHistory {
 
 export function writersIn(entries: readonly Entry[], service: string | undefined): WriterFinder {
   const writers = new Map(
-    importsIn(entries, [service])
-      .toSorted((a, b) => Number(a.saved > b.saved) - Number(a.saved < b.saved))
-      .flatMap(({ by, entry, marks }) =>
-        marks.flatMap(({ subject, result, state = '' }) =>
-          result === 'wrote' ? [[`${subject} ${state}`, { by, on: entry.values.on }] as const] : [],
-        ),
+    importsIn(entries, [service]).flatMap(({ by, entry, marks }) =>
+      marks.flatMap(({ subject, result, state = '' }) =>
+        result === 'wrote' ? [[`${subject} ${state}`, { by, on: entry.values.on }] as const] : [],
       ),
+    ),
   );
   return (subject, state) => writers.get(`${subject} ${state}`);
 }
@@ -193,7 +188,7 @@ function idOf({ by, saved, service, isUnsigned, browser }: Save): string {
   return `save-${hash([by, saved, service, ...(isUnsigned ? [''] : []), ...(browser === undefined ? [] : [browser])], DIGITS)}`;
 }
 
-/** Only the id of an entry tells that its file was unsigned. */
+/** The oldest first. Only the id of an entry tells that its file was unsigned. */
 function importsIn(entries: readonly Entry[], services: readonly (string | undefined)[]): readonly Import[] {
   return entries
     .filter(({ section }) => section === 'imports')
@@ -201,7 +196,8 @@ function importsIn(entries: readonly Entry[], services: readonly (string | undef
       const { by = '', saved = '', browser, answered = '' } = entry.values;
       const isUnsigned = services.some((service) => entry.id === idOf({ by, saved, browser, service, isUnsigned: true }));
       return { entry, by, saved, browser, isUnsigned, marks: marksIn(answered) };
-    });
+    })
+    .sort((a, b) => Number(a.saved > b.saved) - Number(a.saved < b.saved));
 }
 
 function textOf({ subject, result, state = '', refused }: Mark): string {
