@@ -14,6 +14,7 @@ export type TrialName =
   | 'pause'
   | 'reset'
   | 'coldStart'
+  | 'down'
   | 'deadLink'
   | 'idle'
   | 'burst'

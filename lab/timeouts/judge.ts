@@ -71,6 +71,7 @@ function harmOf(form: Form, trial: TrialName, control: Outcome, advised: Outcome
   if (opensMoreConnections(control, advised)) return 'a healthy service keeps reconnecting';
   if (trial === 'write')
     return (advised.writes ?? 0) > (control.writes ?? 0) && form.isIdempotent !== true ? 'the write is sent again' : undefined;
+  if (trial === 'down') return advised.end === 'ok' ? undefined : `does not end, or does not recover: ${advised.detail ?? 'hangs'}`;
   if (UNANSWERED.includes(trial)) {
     // A short reply can trickle in whole.
     if (advised.end === 'ok' && control.end !== 'ok' && trial !== 'trickle') return 'false success';

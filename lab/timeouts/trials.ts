@@ -47,7 +47,7 @@ const CROWD = 12;
 const POOL_BURST = 100;
 
 const BY_EXPORT: Readonly<Record<string, readonly TrialName[]>> = {
-  read: ['silent', 'stall', 'trickle', 'crowd', 'pause', 'reset', 'coldStart', 'deadLink', 'idle', 'burst'],
+  read: ['silent', 'stall', 'trickle', 'crowd', 'pause', 'reset', 'coldStart', 'down', 'deadLink', 'idle', 'burst'],
   write: ['write'],
   work: ['work'],
   query: ['connections', 'refused', 'session'],
@@ -61,6 +61,7 @@ export function trialsOf(form: Form): readonly TrialName[] {
   return exportsOf(form)
     .flatMap((name) => BY_EXPORT[name] ?? [])
     .filter((trial) => trial !== 'coldStart' || !awaitsAtLoad)
+    .filter((trial) => trial !== 'down' || form.server === 'redis')
     .filter((trial) => form.isSpelling === undefined || (trial !== 'crowd' && trial !== 'trickle'));
 }
 
@@ -169,6 +170,17 @@ export const trials: Readonly<Record<TrialName, (subject: Subject) => Promise<Ou
     subject.proxy.reset();
     await sleep(subject.timeoutMs / 5);
     return outage(subject);
+  },
+  async down(subject) {
+    const { proxy, module, timeoutMs } = subject;
+    proxy.become({ kind: 'refusing' });
+    proxy.reset();
+    await sleep(timeoutMs / 5);
+    const during = await watch(subject, module.read, 3);
+    proxy.become({ kind: 'healthy' });
+    if (during.end === 'hangs') return during;
+    await sleep(timeoutMs / 2);
+    return laterCalls(subject);
   },
   deadLink(subject) {
     subject.proxy.killLinks();

@@ -386,6 +386,8 @@ import smithyUtilRetry_ from './libraries/smithy-util-retry.ts';
 import soap_ from './libraries/soap.ts';
 import socketIoClient_ from './libraries/socket-io-client.ts';
 import socketIoRedisAdapter_ from './libraries/socket-io-redis-adapter.ts';
+import socketIoRedisEmitter_ from './libraries/socket-io-redis-emitter.ts';
+import socketIoRedisStreamsAdapter_ from './libraries/socket-io-redis-streams-adapter.ts';
 import solanaWeb31_ from './libraries/solana-web3-1.ts';
 import songkeysNestjsRedis_ from './libraries/songkeys-nestjs-redis.ts';
 import sqsConsumer_ from './libraries/sqs-consumer.ts';
@@ -846,6 +848,8 @@ export const libraries: readonly LibraryFacts[] = [
   soap_,
   socketIoClient_,
   socketIoRedisAdapter_,
+  socketIoRedisEmitter_,
+  socketIoRedisStreamsAdapter_,
   solanaWeb31_,
   songkeysNestjsRedis_,
   sqsConsumer_,

@@ -12,7 +12,7 @@ describe('a timeout on a Redis client that another file passes on', () => {
   const STORE = "import { Store } from 'some-store';\n";
 
   it.each([
-    [SHARED, "import { createAdapter } from '@socket.io/redis-adapter';\ncreateAdapter(redis, redis.duplicate());"],
+    ['no edit', "import { createAdapter } from '@socket.io/redis-adapter';\ncreateAdapter(redis, redis.duplicate());"],
     [SHARED, "import { Queue } from 'bullmq';\nnew Queue('mails', { connection: redis });"],
     [SHARED, "import Redlock from 'redlock';\nnew Redlock([redis]);"],
     [SHARED, "import fastify from 'fastify';\nimport plugin from '@fastify/redis';\nfastify().register(plugin, { client: redis });"],

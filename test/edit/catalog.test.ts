@@ -1,3 +1,4 @@
+import gte from 'semver/functions/gte.js';
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../src/catalog/index.ts';
 import type { LibraryFacts, RetryFacts } from '../../src/catalog/schema.ts';
@@ -18,6 +19,8 @@ describe('the timeout edit of every catalog entry', () => {
   const entries = catalog.flatMap((library) =>
     Object.entries(library.deadlines ?? {})
       .filter(([, { suggest }]) => suggest !== undefined && !NEVER_REPORTED.includes(library.id))
+      // An entry for versions that lack the option advises an upgrade.
+      .filter(([, { needs }]) => needs?.package !== library.packages[0] || gte(library.checked, needs.version))
       .map(([name]) => [`${library.id} ${name}`, library, name] as const),
   );
 
@@ -25,8 +28,9 @@ describe('the timeout edit of every catalog entry', () => {
   it.each(entries)('%s', (_, library, name) => {
     const usages = usagesOf(library).filter(({ operation }) => 'deadline' in operation && operation.deadline === name);
     const { bounds = [] } = library.deadlines?.[name] ?? {};
-    const edited = usages.flatMap(({ source, dependencies }) => {
-      const text = source(REQUIRED_OPTIONS[library.id]) + bounds.map((method) => `(await use()).${method}();\n`).join('');
+    const edited = usages.flatMap(({ source, dependencies, operation }) => {
+      const called = [...bounds, ...('openedBy' in operation && operation.openedBy !== undefined ? [operation.openedBy] : [])];
+      const text = source(REQUIRED_OPTIONS[library.id]) + called.map((method) => `(await use()).${method}();\n`).join('');
       const site = sitesIn(text, dependencies).deadlines.at(-1);
       const isUnset =
         site?.deadline.kind === 'unknown' ? site.deadline.open === 'heartbeats' : ['none', 'default'].includes(site?.deadline.kind ?? '');

@@ -9,6 +9,7 @@ import { mongodbForms, otherMongodbForms } from './mongodb.ts';
 import { mysqlForms } from './mysql.ts';
 import { otherPostgresForms, postgresForms } from './postgres.ts';
 import { otherRedisForms, redisForms } from './redis.ts';
+import { redisStoreForms } from './redis-stores.ts';
 import { otherSdkForms, sdkForms } from './sdks.ts';
 import { sharedForms } from './shared.ts';
 import { socketForms } from './sockets.ts';
@@ -32,6 +33,7 @@ export const forms: Forms = {
   ...otherAwsForms,
   ...otherSdkForms,
   ...otherRedisForms,
+  ...redisStoreForms,
   ...otherPostgresForms,
   ...otherMongodbForms,
   ...mysqlForms,

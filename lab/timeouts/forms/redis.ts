@@ -76,6 +76,7 @@ export const redisForms: Forms = {
   'ioredis-blocking': blocking(ioredis, "xread('BLOCK', 1000, 'STREAMS', id, '$')", 'new Redis(url)'),
   'node-redis': nodeRedis('redis', COMMANDS),
   'node-redis: socket timeout': wrongCure(nodeRedis('redis', COMMANDS), 'socket: { socketTimeout: 5000 }', 'silent'),
+  'node-redis: queue timeout': wrongCure(nodeRedis('redis', COMMANDS), 'commandOptions: { timeout: 5000 }', 'silent'),
   'node-redis: blocking': blockingNodeRedis('redis'),
   'node-redis-4': nodeRedis('redis-4', COMMANDS),
   'node-redis-4: blocking': blockingNodeRedis('redis-4'),

@@ -1,7 +1,7 @@
 import { LAB, library, msAtClient, type Entry } from '../library.ts';
 import { emitterMembers, idempotent, lowerCase, streamReads, unknown } from '../shared/redis-commands.ts';
 import { setNx, setnxCommand } from '../shared/redis-locks.ts';
-import { timerRace } from '../shared/timer-race.ts';
+import { inFlightAdvice } from '../shared/node-redis-advice.ts';
 import { redisBrokers } from '../shared/brokers.ts';
 import { errorListener } from '../shared/cautions.ts';
 
@@ -65,7 +65,7 @@ export default library({
           ],
         },
       ],
-      ...timerRace('version 3 has no command timeout'),
+      ...inFlightAdvice,
     },
   },
   retries: {

@@ -1,13 +1,12 @@
 import { LAB, library, msAtClient, type Entry } from '../library.ts';
 import { camelCase, emitterMembers, idempotent, read, unknown, write } from '../shared/redis-commands.ts';
 import { setNx, setnxCommand } from '../shared/redis-locks.ts';
-import { timerRace } from '../shared/timer-race.ts';
+import { inFlightAdvice } from '../shared/node-redis-advice.ts';
 import { redisBrokers } from '../shared/brokers.ts';
 import { nodeRedisListener } from '../shared/cautions.ts';
 
 const make = { is: 'client', returns: 'redis', openedBy: 'connect', keeps: 'connections', options: [0], retry: 'reconnect', url: { option: 'url', carriesOptions: false } } as const;
 const takesOptions = { ...idempotent, options: [2] } as const;
-const advice = timerRace('an abort signal that fires after its command has ended breaks later commands');
 
 const blocks = { blocking: true, wait: { option: 'BLOCK', unit: 'ms' } } as const;
 /** The command groups that `redis` adds to each client, as in `client.json.get(key)`. */
@@ -109,7 +108,7 @@ export default library({
           evidence: [LAB],
         },
       ],
-      ...advice,
+      ...inFlightAdvice,
     },
     cluster: {
       byDefault: {
@@ -123,7 +122,7 @@ export default library({
           evidence: [{ kind: 'proven', result: 'lab/results/redis-4.json#deadlines.command.options[socket.connectTimeout]' }, { kind: 'source', version: '4.7.1', file: '@redis/client/dist/lib/cluster/cluster-slots.js', says: 'defaults are passed to the client of each node' }],
         },
       ],
-      ...advice,
+      ...inFlightAdvice,
     },
   },
   retries: {

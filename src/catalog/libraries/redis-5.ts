@@ -1,17 +1,20 @@
 import { LAB, library, msAtClient, type Entry } from '../library.ts';
 import redis4, { ignoredFlags } from './redis-4.ts';
-import { timerRace } from '../shared/timer-race.ts';
+import { inFlightAdvice } from '../shared/node-redis-advice.ts';
 import { redisBrokers } from '../shared/brokers.ts';
 import { nodeRedisListener } from '../shared/cautions.ts';
 
 const [overLocalSocket, overNetwork] = redis4.kinds.createClient.call;
-const client = [
-  overLocalSocket,
-  // Older versions ignore rejectInFlight.
-  { ...overNetwork, when: { package: 'redis', versions: '<6.4.0' } },
-  { ...overNetwork, when: { package: '@redis/client', versions: '<6.4.0' } },
-  { ...overNetwork, deadline: 'inFlight', when: { option: 'commandOptions.rejectInFlight', oneOf: [true] } },
-  overNetwork,
+const oldCore = { package: '@redis/client', versions: '<6.4.0', imported: true } as const;
+
+export const rejectsInFlight = { option: 'commandOptions.rejectInFlight', oneOf: [true] } as const;
+
+/** Older versions ignore rejectInFlight. */
+const orInFlight = <const Client extends object>(client: Client) => [
+  { ...client, when: { package: 'redis', versions: '<6.4.0' } },
+  { ...client, when: oldCore },
+  { ...client, deadline: 'inFlight', when: rejectsInFlight },
+  client,
 ] as const;
 
 /** What `socketTimeout` does, wherever it is passed to node-redis. */
@@ -20,8 +23,10 @@ export const idleOnly = {
   serves: 'closes an idle connection',
 } as const;
 
-/** Also for the libraries that wrap node-redis. */
-export const advice = timerRace('socketTimeout never fires on a busy connection, and a command timeout stops once the command is sent');
+const advice = {
+  ...inFlightAdvice,
+  variants: [{ when: oldCore, fix: `upgrade @redis/client to 6.4.0 or later, and ${inFlightAdvice.fix}`, notes: inFlightAdvice.notes }],
+} as const;
 
 export default library({
   id: 'redis-5',
@@ -37,7 +42,8 @@ export default library({
   },
   kinds: {
     ...redis4.kinds,
-    createClient: { call: client },
+    createClient: { call: [overLocalSocket, ...orInFlight(overNetwork)] },
+    createCluster: { call: orInFlight(redis4.kinds.createCluster.call) },
     createSentinel: { call: { is: 'client', returns: 'redis', keeps: 'connections', options: [0] } },
   },
   brokers: redisBrokers,
@@ -73,7 +79,7 @@ export default library({
     inFlight: {
       byDefault: { kind: 'finite', ms: 5000, coverage: 'attempt', evidence: [LAB] },
       options: [{ path: 'commandOptions.timeout', ...msAtClient, coverage: 'attempt', off: [0], evidence: [LAB] }],
-      fix: 'set `commandOptions: { timeout: 5000, rejectInFlight: true }` in the options',
+      ...inFlightAdvice,
     },
     cluster: {
       ...redis4.deadlines.cluster,

@@ -6,7 +6,13 @@ export default library({
   checked: '8.3.0',
   exports: { '.': 'module' },
   kinds: {
-    module: { members: { createAdapter: { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 1 }, blocking: true } } },
+    module: {
+      members: {
+        createAdapter: { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 1 }, blocking: true, uncaughtOn: [0, 1] },
+        // It catches a failed publish, but no failed subscription to a room.
+        createShardedAdapter: { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 0 }, uncaughtOn: [1] },
+      },
+    },
     adapter: {},
   },
   unstated: {

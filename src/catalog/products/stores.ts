@@ -163,7 +163,7 @@ export const stores: readonly Product[] = [
       'cache-manager-redis-*',
       'cache-manager-ioredis*',
       'async-redis',
-      '@socket.io/redis-adapter',
+      '@socket.io/redis-*',
       'socket.io-redis',
       'graphql-redis-subscriptions',
       'redlock',

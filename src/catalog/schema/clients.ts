@@ -112,6 +112,8 @@ export interface ClientOperation extends OperationBase {
   readonly forwardsTo?: { readonly argument: number } | { readonly option: string };
   /** Where an existing client may be passed in. The existing client then owns the socket, so its deadline is the one that is checked. */
   readonly adopts?: { readonly argument?: number; readonly option?: string };
+  /** The positions of the clients on which it catches no failed command. A timeout on one of them would end the process. */
+  readonly uncaughtOn?: readonly number[];
   /** The option that holds an underlying client, which sends the requests. Its deadline applies if the new client sets none. */
   readonly through?: { readonly option: string };
   /**

@@ -10,6 +10,15 @@ export function describeNoSafeOption(reason: string, checked: string | undefined
 
 export const raceNote: Note = { tag: 'race', text: '`Promise.race` does not cancel the request, so it may still succeed.' };
 
+/** What to do before an upgrade. Nobody can race the calls that another package makes. */
+export const stopgaps: Readonly<Record<'ownCalls' | 'unseenCalls', Note>> = {
+  ownCalls: {
+    tag: 'until the upgrade',
+    text: 'Until you upgrade, race each command with a timer, except one that blocks. That frees the caller, but the command may still run.',
+  },
+  unseenCalls: { tag: 'no upgrade', text: 'If you cannot upgrade yet, accept this risk with an ignore comment that says so.' },
+};
+
 /** Advice where no safe option is known, for the given reason. The race frees the caller; it does not cancel the request. */
 export function timerRace(noSafeOption = NONE_KNOWN, ms = 5000): Advice {
   return {

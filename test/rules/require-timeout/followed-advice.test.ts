@@ -37,7 +37,7 @@ describe('a blocking read with a finite wait', () => {
     const code = nodeRedis(
       "await bus.xReadGroup('g', 'c', { key: 'jobs', id: '>' }, { BLOCK: JSON.parse(settings).ms }); await bus.xAck('jobs', 'g', '1');",
     );
-    const advice = /except the blocking commands\. Run `bus\.xReadGroup` .* its wait plus 5000 ms/;
+    const advice = /their own connection\. Run `bus\.xReadGroup` .* its wait plus 5000 ms/;
     expect(await reported(code)).toEqual({ messages: [expect.stringMatching(advice)], questions: [] });
   });
 });

@@ -13,34 +13,32 @@ async function reported(code: string) {
 }
 
 describe('a client whose limit belongs on its calls', () => {
-  const REDIS = "import { createClient } from 'redis'; export const redis = createClient({ url: 'redis://cache' }); await redis.connect();";
   const DRIZZLE = `import mysql from 'mysql2/promise'; import { drizzle } from 'drizzle-orm/mysql2';
     const pool = mysql.createPool({ host: 'db' }); export const db = drizzle(pool);`;
 
   it.each([
-    REDIS,
     DRIZZLE,
     `${DRIZZLE} export const ping = () => pool.query({ sql: 'SELECT 1', timeout: 5000 });`,
     "import { BlobServiceClient } from '@azure/storage-blob'; export const blobs = new BlobServiceClient(process.env.STORAGE);",
     "import { TypeOrmModule } from '@nestjs/typeorm'; export const database = TypeOrmModule.forRoot({ type: 'aurora-mysql', host: 'db' });",
     `import { SequelizeModule } from '@nestjs/sequelize';
       export const database = SequelizeModule.forRootAsync({ useFactory: () => ({ dialect: 'mysql', host: 'db' }) });`,
-    `import { createKeyv } from '@keyv/redis'; import { CacheModule } from '@nestjs/cache-manager';
-      export const cache = CacheModule.register({ stores: [createKeyv(process.env.REDIS_URL)] });`,
   ])('is a hotspot if no call is left to edit: %s', async (code) => {
     expect(await reported(code)).toEqual(['hotspot']);
   });
 
-  it.each([`${REDIS} export const read = (key) => redis.get(key);`, `${DRIZZLE} export const ping = () => pool.query('SELECT 1');`])(
-    'is a finding while a traced call has none: %s',
-    async (code) => {
-      expect(await reported(code)).toEqual(['finding']);
-    },
-  );
+  it('is a finding while a traced call has none', async () => {
+    expect(await reported(`${DRIZZLE} export const ping = () => pool.query('SELECT 1');`)).toEqual(['finding']);
+  });
 });
 
-it('reports an unused client that takes the limit itself', async () => {
-  expect(await reported("import Redis from 'ioredis'; export const redis = new Redis({ host: 'cache' });")).toEqual(['finding']);
+it.each([
+  "import Redis from 'ioredis'; export const redis = new Redis({ host: 'cache' });",
+  "import { createClient } from 'redis'; export const redis = createClient({ url: 'redis://cache' }); await redis.connect();",
+  `import { createKeyv } from '@keyv/redis'; import { CacheModule } from '@nestjs/cache-manager';
+    export const cache = CacheModule.register({ stores: [createKeyv(process.env.REDIS_URL)] });`,
+])('reports a client without traced calls that takes the limit itself: %s', async (code) => {
+  expect(await reported(code)).toEqual(['finding']);
 });
 
 it.each([

@@ -7,6 +7,7 @@ import {
   poolWaitNote,
   preconditionNotes,
   slowEndpoints,
+  stopgaps,
   uploads,
   urlOptions,
   withDuration,
@@ -23,6 +24,7 @@ import {
   callees,
   calleeText,
   effectOf,
+  installedName,
   libraryCalleeOf,
   meetsCatalogCondition,
   possibleValuesOf,
@@ -37,7 +39,7 @@ import { readsBodyLater } from '../clients/late-body-reads.ts';
 import { expandAdopter, usesOfClient } from '../clients/uses.ts';
 import { isRemote } from '../model/callees.ts';
 import type { Advised } from '../model/hazard.ts';
-import { mayEscape, runsNoTransaction } from './client-escapes.ts';
+import { mayEscape, packageCallWith, runsNoTransaction } from './client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
 
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */
@@ -52,8 +54,13 @@ export function adviceAt(program: Program, facts: DeadlineFacts, ref: CallRef): 
 
 function withUpgrade(program: Program, { needs }: DeadlineFacts, ref: CallRef, advice: Advice): Advice {
   if (needs === undefined || advice.noSafeOption !== undefined || !advice.fix.includes(needs.name)) return advice;
-  const isTooOld = versionSatisfies(program.binder.packageVersion(ref.unit.path, needs.package), `<${needs.version}`) === 'yes';
-  return isTooOld ? { fix: `upgrade ${needs.package} to ${needs.version} or later, and ${advice.fix}`, notes: advice.notes } : advice;
+  const library = libraryCalleeOf(program, ref)?.library;
+  const installed = program.binder.packageVersion(ref.unit.path, (library && installedName(library, needs.package)) ?? needs.package);
+  if (versionSatisfies(installed, `<${needs.version}`) !== 'yes') return advice;
+  const fix = `upgrade ${needs.package} to ${needs.version} or later, and ${advice.fix}`;
+  if (needs.offersStopgap === undefined) return { fix, notes: advice.notes };
+  const hasOnlyOwnCalls = callsAt(program, ref).length > 1 && packageCallWith(program, ref) === undefined;
+  return { fix, notes: [...(advice.notes ?? []), hasOnlyOwnCalls ? stopgaps.ownCalls : stopgaps.unseenCalls] };
 }
 
 function withMethodNote(program: Program, { methodNote, withoutCalls }: DeadlineFacts, ref: CallRef, advice: Advice): Advice {

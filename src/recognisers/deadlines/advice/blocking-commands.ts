@@ -20,12 +20,15 @@ export function adjustForBlockingCommands(
   const notes = (remedy.notes ?? []).filter(({ tag }) => tag !== preconditionNotes['no-blocking-command'].tag);
   const blockingUses = uses.filter(({ blocksConnection }) => blocksConnection);
   if (blockingUses.length === 0) return isCreatedForWorkers(program, client) ? { blocking: 'perhaps', remedy: { fix, notes } } : { remedy };
-  // The workaround is a race around each call, so the connection needs no splitting.
-  if (remedy.noSafeOption !== undefined) return { remedy: { ...remedy, fix: `${fix}, except the blocking commands` } };
   const ordinaryUses = uses.filter(({ blocking }) => !blocking);
   if (ordinaryUses.length === 0) return { remedy };
 
   const sharesInstance = blockingUses.some(({ instanceKey }) => ordinaryUses.some((use) => use.instanceKey === instanceKey));
+  if (client.facts?.sparesBlocking === true) {
+    // The other commands would still time out while they wait behind a blocking one.
+    const holdsUpOthers = sharesInstance && !blockingUses.every(({ onDuplicate }) => onDuplicate);
+    return { remedy: { fix: holdsUpOthers ? `${fix}, and give the blocking commands their own connection` : fix, notes } };
+  }
   // One factory creates both kinds of connection, so an option there would apply to both.
   if (!sharesInstance) return { blocking: 'alike', remedy: { fix: `${fix}, only for connections that run no blocking command`, notes } };
   const adopterAdvice = uses.find((use) => use.adopterAdvice !== undefined)?.adopterAdvice;

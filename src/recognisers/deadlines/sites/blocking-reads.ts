@@ -94,7 +94,8 @@ function limitsOf(program: Program, ref: CallRef, callee: RemoteCallee, { facts,
   const ofSocket = facts.options
     .filter(({ endsBlockingRead }) => endsBlockingRead)
     .map((row) => durationOutcome(optionAt(program, creationOptions(program, creation), row.path), { ...row, coverage: 'attempt' }));
-  const outcomes = [raceAround(program, ref) ?? [], callOutcome(program, ref, callee), ofSocket].flat();
+  const ofCall = facts.sparesBlocking ? [] : [callOutcome(program, ref, callee)];
+  const outcomes = [raceAround(program, ref) ?? [], ofCall, ofSocket].flat();
   return outcomes.flatMap((outcome) => {
     const deadline = toDeadline(outcome, facts);
     if (deadline.kind === 'unknown') return [undefined];

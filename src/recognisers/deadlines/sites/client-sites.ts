@@ -8,10 +8,11 @@ import { adjustForBlockingCommands } from '../advice/blocking-commands.ts';
 import { withNotes } from '../advice/preconditions.ts';
 import { remedyFor } from '../advice/remedy.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
+import { adjustForUncaughtCommands } from '../advice/uncaught-commands.ts';
 import { isPartial, wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { adoptsClient } from '../clients/adoption.ts';
 import { clientOutcome } from '../clients/client-outcome.ts';
-import { usesOfClient, type ClientUse } from '../clients/uses.ts';
+import { deadlineOfBlockingUses, usesOfClient, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { clientExemption } from '../exemptions/clients.ts';
 import { forwardsToLoopback } from '../exemptions/local-targets.ts';
@@ -52,12 +53,13 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
   const found = (ofModule && own.kind === 'none' ? deadlineFromDefaults(program, ofModule, advised.injected ?? []) : undefined) ?? own;
   if (found.kind === 'none' && transportClientOf(program, client) !== undefined) return undefined;
   const deadline = unlessCallsUnseen(program, found, remedy, uses);
+  const noted = withNotes(program, ofModule ?? facts, advised, remedy, deadline, resendingOf);
   const site: DeadlineSite = {
     ...SITE_DEFAULTS,
     ...describeLibraryCall(program, ref, callee.library),
     subject: 'client',
     deadline,
-    ...adjustForBlockingCommands(program, client, uses, withNotes(program, ofModule ?? facts, advised, remedy, deadline, resendingOf)),
+    ...adjustForBlockingCommands(program, client, uses, adjustForUncaughtCommands(uses, noted)),
     ...urlEvidenceOf(program, client, deadline),
     ...missingPoolWait(program, client, deadline),
     ...unlimitedHandshake(program, client, facts),
@@ -98,9 +100,9 @@ function clientDeadline(program: Program, client: Client, facts: DeadlineFacts, 
     return { kind: 'unknown', reason: 'no method that the timeout covers is called' };
   }
   if (opensStream(client)) return { kind: 'not-applicable', why: 'stream' };
-  const onlyBlocks =
-    (client.operation.is === 'client' && client.operation.blocking === true) || (uses.length > 0 && uses.every(({ blocking }) => blocking));
-  if (onlyBlocks) return { kind: 'not-applicable', why: 'blocking-connection' };
+  if (client.operation.is === 'client' && client.operation.blocking === true) return { kind: 'not-applicable', why: 'blocking-connection' };
+  const untimed = deadlineOfBlockingUses(uses);
+  if (untimed !== undefined) return untimed;
   const isOnlyPinged = uses.length > 0 && uses.every(({ isPing }) => isPing);
   if (isOnlyPinged && hasWorkerOptions(program, client))
     return { kind: 'unknown', reason: 'it is configured for workers that could not be found' };

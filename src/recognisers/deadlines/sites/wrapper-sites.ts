@@ -6,10 +6,11 @@ import { adviceAt, withoutEdit } from '../advice/advice.ts';
 import { callTimingAt } from '../advice/call-timing.ts';
 import { withNotes } from '../advice/preconditions.ts';
 import type { ResendLookup } from '../advice/resent-writes.ts';
+import { adjustForUncaughtCommands } from '../advice/uncaught-commands.ts';
 import { wholeAttemptAdvice } from '../advice/whole-attempt.ts';
 import { remedyForCaller, retriesRequest } from '../advice/wrapper-advice.ts';
 import { deadlineFromUses } from '../clients/per-call-timeouts.ts';
-import { usesOfInstance, type ClientUse } from '../clients/uses.ts';
+import { deadlineOfBlockingUses, usesOfInstance, type ClientUse } from '../clients/uses.ts';
 import { hasWorkerOptions } from '../clients/worker-connections.ts';
 import { unknownIfIntentionalWait } from '../exemptions/long-waits.ts';
 import { isRacedByCallers, racedByCallers } from '../exemptions/raced-by-callers.ts';
@@ -88,6 +89,7 @@ function siteOfFirstWrapped(
   const name = calleeText(caller.unit, caller.call).replace(/^…\./, '');
   const remedy = remedyForCaller({ name, isRetried, passesSignal: outcome.kind === 'no-timer' }, wrapped, adviceAt(program, facts, inner));
   const uses = deadline.kind === 'none' && !isRemote(callee) ? usesOfInstance(program, caller.unit, inner) : [];
+  const noted = withNotes(program, facts, inner, { ...remedy, ...callTimingAt(program, facts, inner) }, deadline, resendingOf, caller.unit);
   const site: DeadlineSite = {
     ...SITE_DEFAULTS,
     ...describeLibraryCall(program, caller, callee.library, inner),
@@ -100,7 +102,7 @@ function siteOfFirstWrapped(
       isRemote(callee) &&
       isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
     uses: 1,
-    remedy: withNotes(program, facts, inner, { ...remedy, ...callTimingAt(program, facts, inner) }, deadline, resendingOf, caller.unit),
+    remedy: adjustForUncaughtCommands(uses, noted),
     ...wholeAttemptAdvice(program, facts, inner, deadline),
     ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
@@ -112,7 +114,7 @@ function siteOfFirstWrapped(
 /** Exempts the client that a factory creates for this caller, if each call on it blocks intentionally or has its own timeout. */
 function instanceExemption(uses: readonly ClientUse[]): Deadline | undefined {
   if (uses.length === 0 || !uses.every(({ blocking, bounded }) => blocking || bounded)) return undefined;
-  return uses.every(({ blocking }) => blocking) ? { kind: 'not-applicable', why: 'blocking-connection' } : deadlineFromUses(uses);
+  return deadlineOfBlockingUses(uses) ?? deadlineFromUses(uses);
 }
 
 /**
