@@ -155,7 +155,7 @@ export default library({
   },
   notes: [
     `A lost reply is sent again: ${resend}.`,
-    'maxRetriesPerRequest is 20 by default: on a refused port a command fails after 12.6 s; null waits forever.',
+    'maxRetriesPerRequest is 20 by default: on a refused port a command fails after 12.6 s, and in version 6 after 73 s; null waits forever.',
     'Query parameters of the URL arrive as strings, and commandTimeout counts only as a number: the URL cannot carry it.',
     'commandTimeout cuts blocking commands: give BLPOP, SUBSCRIBE and XREAD BLOCK a connection of their own.',
   ],

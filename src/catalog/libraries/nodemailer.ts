@@ -81,5 +81,8 @@ export default library({
   unstated: {
     retries: { is: 'none', evidence: [{ kind: 'source', version: '10.6.0', file: 'lib/smtp-transport/index.js', says: 'a send error goes to the caller' }] },
   },
-  notes: ['A server that falls silent after the greeting or after DATA keeps sendMail pending for 10 minutes by default.'],
+  notes: [
+    'A server that falls silent after the greeting or after DATA keeps sendMail pending for 10 minutes by default.',
+    'A pool tries a message up to five more times (maxRequeues) if the server closes the connection before its greeting.',
+  ],
 } as const satisfies Entry);

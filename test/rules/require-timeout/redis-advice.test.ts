@@ -126,3 +126,12 @@ describe("a client of Socket.IO's adapter", () => {
     expect(fix).toContain('and unset it on each copy that goes to `createShardedAdapter`');
   });
 });
+
+it.each([
+  ['6.2.0', /commandTimeoutIncludesOfflineQueue: true.* A pipeline/],
+  ['6.1.1', /commandTimeout: 5000 \}` in the options\. Commands still wait/],
+])('limits a cluster of ioredis %s that is down', async (ioredis, advice) => {
+  const code = "import { Cluster } from 'ioredis'; const redis = new Cluster([{ host: 'cache' }]);";
+  const [{ message }] = await reported({ ioredis }, code + READ);
+  expect(message).toMatch(advice);
+});
