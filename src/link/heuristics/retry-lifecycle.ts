@@ -7,8 +7,8 @@ export const CONNECT_FUNCTION = heuristic(
   ['disconnect'],
 );
 export const RESTART_FUNCTION = heuristic(
-  /re_?(start|connect|open|join|establish|subscribe|listen)(?![a-z])/i,
-  ['scheduleRestart'],
+  /re_?(start|connect|open|join|establish|subscribe|listen)(?!(?-i:[a-z]))/i,
+  ['scheduleRestart', 'reconnectFeed'],
   ['restarted'],
 );
 export const RECONNECT_MENTION = heuristic(/reconnect/i, ['reconnect'], ['connect']);

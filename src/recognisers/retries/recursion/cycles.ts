@@ -4,6 +4,7 @@ import { cannotFollow, isInCatch, type FileUnit, type FunctionId, type MemberWri
 import { exceeds, limits, noteLimit, withLimitsAttributedTo } from '../../../link/query/index.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { timingOf, triggersOf } from '../../../models/start-up/index.ts';
+import { isRestartFunction } from '../conditions/names.ts';
 import { invocationsIn, type Invocation } from './invocations.ts';
 
 export interface Cycle {
@@ -92,9 +93,12 @@ function mayClose(unit: FileUnit, { trigger, from, to, resends }: Invocation): b
 /**
  * Matches separate functions that call each other: `parseList → parseItem → parseList`. Few such cycles are retries, so they need
  * more evidence. Methods are excluded, because a class often splits one retry between two: `connect → reconnect → connect`.
+ * So is a restart after a failure event: `follow → on('close') → reopenFeed → follow`.
  */
-export function isMutualRecursion(unit: FileUnit, { closing: { trigger, from, to } }: Cycle): boolean {
-  return trigger === 'call' && !encloses(unit, to, from) && unit.function(to)?.kind !== 'method';
+export function isMutualRecursion(unit: FileUnit, cycle: Cycle): boolean {
+  const { trigger, from, to } = cycle.closing;
+  const isReconnect = hasFailureEvent(cycle) && isRestartFunction(unit, from);
+  return trigger === 'call' && !encloses(unit, to, from) && unit.function(to)?.kind !== 'method' && !isReconnect;
 }
 
 /** Whether two functions call each other from their catch clauses, as those do that undo each other's work. */

@@ -59,8 +59,7 @@ export function isIndirectEventHandler(program: Program, unit: FileUnit, cycle: 
   const { start, chain, closing } = cycle;
   if (closing.trigger === 'timer' || !hasFailureEvent(cycle)) return false;
   const isDistant = chain.length > MAX_HANDLER_CHAIN && !chain.every(({ to }) => encloses(unit, start, to));
-  const isNamedReconnect = isConnectFunction(unit, start) && isRestartFunction(unit, closing.from);
-  if (isDistant && !isNamedReconnect) return true;
+  if (isDistant && !isRestartFunction(unit, closing.from)) return true;
 
   const earlierAwaits = nodesIn(functionBody(unit, closing.from))
     .filter((node) => node.kind === 'await')

@@ -43,8 +43,10 @@ function listensAfterConnecting(unit: FileUnit, { start, chain: [first] }: Cycle
 
 /** In `runJob → finish → runJob`, `finish` may take the next job instead of the failed one. */
 function passesThroughOtherFunctions(unit: FileUnit, { chain }: Cycle): boolean {
+  // The functions before a failure event only add its listener.
+  const afterFailure = chain.slice(chain.findLastIndex(({ trigger }) => trigger === 'failed-event') + 1);
   // A synchronous `reconnect()` does not count, because restarting is its only purpose. Nor does a named Promise executor.
-  return chain.some(
+  return afterFailure.some(
     ({ to, trigger, call }) =>
       trigger === 'call' &&
       call?.construct !== true &&
