@@ -15,6 +15,7 @@ import { changeOf } from '../iterations/changes.ts';
 import { onlyLogsCounter } from '../iterations/counter-uses.ts';
 import { isEffectivelyUnlimited } from '../iterations/numbers.ts';
 import { oppositePaths, takesBranch, type RetryPaths } from './failure-paths.ts';
+import { SMALLER_BATCH, splitsBatch } from './split-batches.ts';
 
 /** The reason why a failure path without a bound may still end, or undefined if it repeats forever. */
 export function whyPossiblyBounded(
@@ -28,6 +29,7 @@ export function whyPossiblyBounded(
   if (testsUnresolvedCounter(retry, path) || catchCallbackThrowsAtLimit(unit, path) || narrowsRange(unit, path)) {
     return 'it has a limit, but the counter could not be resolved';
   }
+  if (splitsBatch(retry.iteration, path)) return SMALLER_BATCH;
   if (hasInlineOptionalLimit(retry, path) || hasNestedOptionalLimit(retry, path)) return 'it has a limit only if one is passed';
   const checksTimeoutFlag = retry.failing.flatMap(testsOf).some(({ value, truth }) => !truth && isTimeoutFlag(unit, value));
   if (checksTimeoutFlag) return 'it checks a flag that is set on timeout';

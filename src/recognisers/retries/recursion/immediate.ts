@@ -5,6 +5,7 @@ import type { Program } from '../../../link/values/index.ts';
 import { isFinishedBefore } from '../../../models/calls/index.ts';
 import { hasWait } from '../../../models/sleep/index.ts';
 import { isConnectCall, isRestartFunction } from '../conditions/names.ts';
+import { SMALLER_BATCH, splitsBatch } from '../policy/split-batches.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 import { reconnectsOnStatus } from './reconnects.ts';
@@ -13,6 +14,7 @@ import { reconnectsOnStatus } from './reconnects.ts';
 export function reasonToDoubtImmediacy(program: Program, retry: RecursiveRetry, attempts: RetryConstruct['attempts']): string | undefined {
   const { unit, cycle, retriedCalls } = retry;
   if (retriedCalls.some((call) => hasWait(program, { unit, id: call.result }))) return 'the retried call has its own delay';
+  if (retry.failurePaths.every((path) => splitsBatch(retry.iteration, path))) return SMALLER_BATCH;
   // The remaining doubts concern code that may not be a plain retry. A counter of attempts outweighs them.
   if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
   const isStatusReconnect = reconnectsOnStatus(program, retry);
