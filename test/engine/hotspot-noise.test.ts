@@ -28,6 +28,14 @@ async function sourcesIn(code: string, path?: string): Promise<readonly string[]
   return hotspots.map(({ source }) => source);
 }
 
+it('asks about a lock also after a negligible write in its function', async () => {
+  const locks = "import shelf from 'shelf-store'; const uploadLocks = shelf(process.env.STORE_URL).get('upload-locks');";
+  const insert = 'await uploadLocks.insert({ id, locked: false });';
+  const take = 'return await uploadLocks.findOneAndUpdate({ id, locked: false }, { $set: { locked: true } });';
+  expect(await sourcesIn(inFunction(insert, locks))).not.toContain('lock-write');
+  expect(await sourcesIn(inFunction(insert + take, locks))).toContain('lock-write');
+});
+
 /** By source: a name, code that raises no question, and a replacement that raises one. */
 const CASES: Readonly<Record<string, readonly (readonly [string, string, string, string])[]>> = {
   'lock-write': [

@@ -10,12 +10,13 @@ import { claimsForHolder, lockHelpersIn, mayAcquireLock, mayChangeConnection, sw
 import { clearsClaim, concernsPerson, mentionsLockIncidentally } from './lock-mentions.ts';
 import { anyMatches, argumentNames, declarationSpan, mayCallStore, mayWriteToStore, siteAt } from './site.ts';
 
-/** A helper's lock is judged, and asked about, at each of its callers. */
+/** A helper's lock is judged, and asked about, at each of its callers. Its other writes, such as that of a token, belong to it. */
 export function lockWrites(program: Program, unit: FileUnit): readonly HotspotSite[] {
   const sites = possibleLockWrites(program, unit);
   const helpers = sites.some(({ kind }) => kind === 'lock-write') ? lockHelpersIn(program, unit.path) : [];
-  const isInHelper = ({ kind, location }: HotspotSite): boolean =>
-    kind === 'lock-write' && helpers.some((helper) => helper.location.start.offset === location.start.offset);
+  const taken = sites.filter(({ location }) => helpers.some((helper) => helper.location.start.offset === location.start.offset));
+  const isInHelper = ({ kind, extent }: HotspotSite): boolean =>
+    kind === 'lock-write' && taken.some((lock) => lock.extent.start.offset === extent.start.offset);
   return sites.map((site) => (isInHelper(site) ? { ...site, negligible: true } : site));
 }
 
