@@ -1,7 +1,6 @@
 /** Evaluates the instance members and static members of project classes. */
 import type { ClassFacts, FieldFacts, FunctionId, MethodFacts, ParameterFacts, ValueId } from '../../extract/file-facts.ts';
 import type { FileUnit } from '../ir/unit.ts';
-import { exceeds } from '../query/truncation.ts';
 import { defineLocalQuery } from '../query/query.ts';
 import {
   choose,
@@ -15,7 +14,7 @@ import {
   type ParameterValue,
 } from './abstract.ts';
 import { assignedMember } from './assigned-members.ts';
-import { constructionsOf, mayBeExported } from './constructions.ts';
+import { constructionsOf, mayBeExported, withinLimit } from './constructions.ts';
 import { implementations } from './implementations.ts';
 import { injectedByToken } from './injection-tokens.ts';
 import { instanceOf } from './instances.ts';
@@ -302,8 +301,8 @@ function passedBySubclasses(program: Program, base: InstanceValue, facts: ClassF
   const declared = parameter && program.evaluate({ unit, id: parameter.value });
   if (declared?.is !== 'parameter' && !(declared?.is === 'library' && declared.injected)) return undefined;
   if (constructionsOf(program, unit, base.class).length > 0) return undefined;
-  const subclasses = subclassesOf(program, unit, facts);
-  if (subclasses.length === 0 || exceeds(subclasses.length, 'values.constructions')) return undefined;
+  const subclasses = withinLimit(unit, facts, subclassesOf(program, unit, facts));
+  if (subclasses.length === 0) return undefined;
 
   const passed = choose(
     subclasses.map((subclass) => {

@@ -31,6 +31,15 @@ describe('a class that gets its client in the constructor', () => {
     expect(await verdicts('require-timeout', text)).toContain('holds');
   });
 
+  test('with too many subclasses marks no code outside the class', async () => {
+    const text = `import type { Knex } from 'knex';
+      abstract class Report { constructor(protected db: Knex) {} rows() { return this.db.select().from('rows'); } }
+      ${times(limits.values.constructions + 1, (n) => `export class Report${n} extends Report {}`)}
+      const getJson = (url: string, signal: AbortSignal) => fetch(url, { signal });
+      export const read = () => getJson('https://rates.acme.dev', AbortSignal.timeout(1000));`;
+    expect(await verdicts('require-timeout', text, 'service.ts')).toContain('holds');
+  });
+
   test('keeps the type of its field if one construction passes nothing', async () => {
     const text = `import axios from 'axios';
       class Api { read() { return axios.get('https://wallets.acme.dev'); } }
