@@ -51,7 +51,9 @@ function bypassedColumns(program: Program, access: Access, changing: readonly st
     .flat(2);
 }
 
-function guardOfWrittenColumn({ assignments }: Access, { column, relation, stores }: ColumnTest): WriteGuard {
+function guardOfWrittenColumn({ assignments }: Access, { column, relation, stores, mayBeUnchanged }: ColumnTest): WriteGuard {
+  // `SET reference = $1 WHERE reference = $2` may write the record's own key back.
+  if (relation === 'equal' && mayBeUnchanged && !VERSION_COLUMN.test(column)) return 'unknown';
   if (relation === 'equal') return stores === 'other' ? 'version' : 'none';
   if (relation === 'different') return 'version';
   if (relation === 'below') return 'condition';
