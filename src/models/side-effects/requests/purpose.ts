@@ -4,7 +4,7 @@ import { CACHE_WORD, TELEMETRY_WORD, tokenise } from '../../../link/heuristics/i
 import { nearestFunctionName } from '../../../link/ir/index.ts';
 import type { ExposedCall } from '../../../link/program-facts.ts';
 import { calleeText, effectOf, libraryRef, type CallRef, type OperationCallee, type Program } from '../../../link/values/index.ts';
-import { productAtHost, productOfModule } from '../../libraries/index.ts';
+import { awsProduct, productAtHost, productOfModule } from '../../libraries/index.ts';
 import type { Store } from '../statements/store.ts';
 import { isCostly } from './effect-names.ts';
 import { identifiersInUrl } from './non-idempotent.ts';
@@ -38,5 +38,13 @@ export function productOf(program: Program, ref: CallRef, { library, on }: Opera
   const host = /^https?:\/\/([\w.-]+)/.exec(address)?.[1];
   if (host !== undefined) return productAtHost(host);
   const { unit, call } = on?.creation ?? ref;
-  return productOfModule(libraryRef(program, library, unit.path, call.callee).module ?? library.id);
+  const imported = productOfModule(libraryRef(program, library, unit.path, call.callee).module ?? library.id);
+  // `new AWS.SQS()`: one module has all services.
+  return imported ?? (library.traits?.namesAwsService && call.construct ? awsProduct(unit.callName(call)) : undefined);
+}
+
+/** Whether the call goes to a queue or a broker, also one behind a cloud's general SDK. */
+export function goesToQueue(program: Program, ref: CallRef, callee: OperationCallee): boolean {
+  const { category } = callee.library;
+  return category === 'cloud' ? productOf(program, ref, callee, '')?.kind === 'broker' : category === 'queue' || category === 'broker';
 }
