@@ -19,9 +19,12 @@ export function effectFileOf({ statements }: ts.SourceFile): EffectFile | undefi
   const imported = statements.filter(ts.isImportDeclaration).flatMap(({ moduleSpecifier, importClause }) => {
     const from = ts.isStringLiteral(moduleSpecifier) ? moduleSpecifier.text : '';
     const bindings = importClause?.namedBindings;
-    if (bindings === undefined || from.split('/')[0] !== 'effect') return [];
-    if (ts.isNamespaceImport(bindings)) return [{ exported: from.slice('effect/'.length), local: nameText(bindings.name) }];
-    return bindings.elements.map(({ name, propertyName = name }) => ({ exported: propertyName.text, local: nameText(name) }));
+    if (bindings === undefined) return [];
+    const names = ts.isNamespaceImport(bindings)
+      ? [{ exported: from.split('/').at(-1), local: nameText(bindings.name) }]
+      : bindings.elements.map(({ name, propertyName = name }) => ({ exported: propertyName.text, local: nameText(name) }));
+    // A project's own module may pass the package on. One file's text cannot tell, so the name decides.
+    return from.split('/')[0] === 'effect' || names.some(({ exported }) => exported === 'Effect') ? names : [];
   });
   const namesOf = (wanted: string): string[] => imported.filter(({ exported }) => exported === wanted).map(({ local }) => local);
   return imported.length === 0 ? undefined : { namespaces: namesOf('Effect'), pipes: namesOf('pipe') };

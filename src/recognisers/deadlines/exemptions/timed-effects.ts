@@ -26,7 +26,12 @@ interface Mention extends Place {
   readonly call?: CallEvent;
 }
 
-const usesEffect = ({ facts }: FileUnit): boolean => facts.imports.some(({ specifier }) => /^@?effect(?:\/|$)/.test(specifier));
+/** The file imports one of Effect's packages, or the name `Effect` from a module that may pass it on. */
+const usesEffect = defineLocalQuery(
+  ({ facts }: FileUnit): boolean =>
+    facts.imports.some(({ specifier }) => /^@?effect(?:\/|$)/.test(specifier)) ||
+    facts.values.some((value) => value.kind === 'import' && value.name === 'Effect'),
+);
 
 /** Whether the call is part of an effect whose users appear to apply a timeout. */
 export function isInTimedEffect(program: Program, { unit, call }: CallRef): boolean {
@@ -44,7 +49,7 @@ const isTimed = defineQuery(
   (program: Program, home: FileUnit, holder: Holder, depth: number): boolean => {
     const hasTimeout = (use: Mention): boolean => isUnderTimeout(program, use) || (depth > 1 && isTimedByUsers(program, use, depth - 1));
     const named = unitsOf(program, filesNaming(program, holder.name))
-      .filter(usesEffect)
+      .filter((unit) => usesEffect(unit))
       .flatMap((unit) => mentionsIn(unit).get(holder.name) ?? []);
     const local = (mentionsIn(home).get(holder.value) ?? []).filter(({ span }) => !contains(holder.span, span));
     const byMeaning = Map.groupBy(named, (use) => meaningOf(program, use, home, holder));
