@@ -26,4 +26,20 @@ describe('a file in a package without a UI library', () => {
   ])('is server code when window is local, guarded or evaluated elsewhere: %s', (text) => {
     expect(contextOf(text)).toBe('server');
   });
+
+  const SHOW = "async function show() { document.getElementById('free').textContent = await axios.get(lanes); }";
+
+  it('is browser code when it has no imports and looks up elements', () => {
+    expect(contextOf(SHOW)).toBe('browser');
+  });
+
+  it.each([
+    `import { document } from './parsed-page.js'; ${SHOW}`,
+    "export const follow = (document) => fetch(document.querySelector('a').href);",
+    "export const follow = (dom) => { const { document } = dom; return fetch(document.querySelector('a').href); };",
+    "export const follow = async (page) => fetch(await page.evaluate(() => document.querySelector('a').href));",
+    "export const report = () => fetch(process.env.STATS, { headers: { 'user-agent': navigator.userAgent } });",
+  ])('is server code when the document is its own, or it only uses what Node has too: %s', (text) => {
+    expect(contextOf(text)).toBe('server');
+  });
 });
