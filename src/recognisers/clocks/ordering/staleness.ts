@@ -33,7 +33,7 @@ import { owningFunctionAt } from '../code/scopes.ts';
 import { hasMemberAccess, hasWords, valueKind, valueNames } from '../code/values.ts';
 import { bothOrders, testsOrder, type Comparison } from '../comparisons/in-code.ts';
 import type { QueryCondition } from '../comparisons/in-filters.ts';
-import { queryCallsOf } from '../comparisons/in-queries.ts';
+import { queryCallsOf, queryConditionsIn } from '../comparisons/in-queries.ts';
 import { controlsWriteHereOrInCallers, onlySelectsMessage } from '../effects/consequences.ts';
 import { conditionUses } from '../effects/control-flow.ts';
 import { columnWritesIn } from '../storage/column-writes.ts';
@@ -109,6 +109,14 @@ function remoteChangeName(program: Program, unit: FileUnit, id: ValueId): string
   return isLocalData(unit, field.record) || isListElement(unit, field.record) ? undefined : field.name;
 }
 
+/** `{ createdAt: { gte: since, lte: until } }` selects a window of time, and not all that a job left untouched. */
+function hasLowerBound(program: Program, unit: FileUnit, condition: QueryCondition): boolean {
+  const query = queryCallsOf(program, unit, condition);
+  const isOfSameQuery = (other: QueryCondition): boolean =>
+    other.container === condition.container || queryCallsOf(program, unit, other).some((call) => query.includes(call));
+  return queryConditionsIn(program, unit).some((other) => other.isLowerBound && other.column === condition.column && isOfSameQuery(other));
+}
+
 /** Matches `const startedAt = new Date(); await importAll(); await rows.deleteMany({ where: { updatedAt: { lt: startedAt } } })`. */
 export function deleteOlderThanStart(program: Program, unit: FileUnit, condition: QueryCondition): ClockDecision | undefined {
   const { column, value: startedAt, span } = condition;
@@ -119,7 +127,7 @@ export function deleteOlderThanStart(program: Program, unit: FileUnit, condition
     DELETE_STATEMENT.test(condition.text ?? '') ||
     queryCallsOf(program, unit, condition).some((call) => ROW_DELETE.test(unit.callName(call)));
   // After `cutoff.setDate(cutoff.getDate() - 30)`, the query is a cleanup by age.
-  if (!deletes || hasMemberAccess(unit, reading.call.result, DATE_MUTATOR)) return undefined;
+  if (!deletes || hasMemberAccess(unit, reading.call.result, DATE_MUTATOR) || hasLowerBound(program, unit, condition)) return undefined;
   // The job is whatever the code awaits between the reading and the delete.
   const awaitsInBetween = unit.facts.calls.some((call) => isAwaited(call) && call.span[0] > reading.call.span[1] && call.span[1] < span[0]);
   // If the job marks the surviving rows with the same reading, only one clock is involved.
