@@ -1,8 +1,9 @@
 /** With which writes does a holder complete, fail, requeue, release or delete its row? */
 import { POLLED_STATE, RECORD_METHOD, STATE_SUFFIX, WITHDRAWN_STATE } from '../../../link/heuristics/index.ts';
-import { argumentId, guardsUpTo, isBefore, isUsedAsPromise, literalProperties, type CallEvent } from '../../../link/ir/index.ts';
+import { argumentId, guardsUpTo, isAwaited, isBefore, isUsedAsPromise, literalProperties, type CallEvent } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
-import type { CallRef, Program } from '../../../link/values/index.ts';
+import { callees, type CallRef, type Program } from '../../../link/values/index.ts';
+import { outgoingOfCall } from '../../../models/summaries/index.ts';
 import {
   assignedStates,
   callsFollowing,
@@ -58,6 +59,17 @@ export function speaksForHolder(program: Program, marks: ClaimMarks, write: Tabl
   const beside = marks.claims.filter((claim) => claim.via === undefined && shareFunction(claim, write));
   if (beside.length > 0 && beside.every(({ ref }) => isBefore(write.ref.call, ref.call))) return false;
   return writesReached(program, marks).some(({ ref }) => ref.call === write.ref.call) || receivesToken(program, marks, write);
+}
+
+/** Whether the holder makes a remote call before this ending, other than on the row's own table, or runs a function that is not known. */
+export function worksBefore(program: Program, marks: ClaimMarks, { ref, via = ref }: TableStatement): boolean {
+  const ofTable = new Set(statementsOn(program, marks.table).flatMap(({ effect }) => effect.statement.chain));
+  const isWork = (step: CallRef): boolean =>
+    outgoingOfCall(program, step, 'any').some((request) => !ofTable.has(request.ref.call)) ||
+    (isAwaited(step.call) && callees(program, step).some(({ is }) => is === 'parameter' || is === 'unknown'));
+  const followsEnding = (step: CallRef): boolean =>
+    step.unit === via.unit && step.call.function === via.call.function && isBefore(via.call, step.call);
+  return callsAfterClaims(program, marks).some((step) => !followsEnding(step) && isWork(step));
 }
 
 function callsAfterClaims(program: Program, { claims }: ClaimMarks): readonly CallRef[] {
