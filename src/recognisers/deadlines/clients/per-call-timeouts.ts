@@ -6,7 +6,9 @@ import { creationOptions, optionAt, optionsIncludingUnresolved, possibleValuesOf
 import type { Abstract, CallRef, Program } from '../../../link/values/index.ts';
 import { deadlineFacts, type RemoteCallee } from '../model/callees.ts';
 import type { Client } from '../model/client.ts';
+import type { Outcome } from '../model/outcome.ts';
 import { onlyForwards } from '../options/injected-fetch.ts';
+import { optionsOutcome } from '../options/options.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { proxyOutcome } from '../timers/deadline-proxies.ts';
 import { perCallOutcome } from './call-outcome.ts';
@@ -32,14 +34,20 @@ export function perCallTimeout(program: Program, ref: CallRef, callee: RemoteCal
   if (durations.length > 0 && durations.every((ms) => ms !== undefined))
     return { bounded, mayBeBounded: false, ms: Math.min(...durations) };
   if (!bounded && proxied.kind === 'unknown') return { bounded, mayBeBounded: true };
-  // `options ?? {}` (see `otherwise`) does not count, because its fallback has no timeout.
-  const isUnresolved = perCall.kind === 'unknown' && perCall.otherwise === undefined;
-  if (bounded || !isUnresolved) return { bounded, mayBeBounded: false };
   const facts = deadlineFacts(callee.library, callee.operation) ?? client?.facts;
-  return {
-    bounded,
-    mayBeBounded: hasTimeoutKey(optionsIncludingUnresolved(program, ref, callee.operation.options ?? []), facts?.options ?? []),
-  };
+  const isUndecided = perCall.kind === 'unknown' || perCall.kind === 'parameter';
+  if (bounded || !isUndecided || facts === undefined) return { bounded, mayBeBounded: false };
+  const options = optionsIncludingUnresolved(program, ref, callee.operation.options ?? []);
+  if (isUnresolved(perCall)) return { bounded, mayBeBounded: hasTimeoutKey(options, facts.options) };
+  // `{ timeout: settings.ms, signal }`: whatever the callers pass for the signal, it can only end the call sooner.
+  const ofTime = { ...facts, options: facts.options.filter(({ form }) => form === 'duration') };
+  const passed = { place: 'call', options, call: ref, library: callee.library } as const;
+  return { bounded, mayBeBounded: hasTimeoutKey(options, ofTime.options) && isUnresolved(optionsOutcome(program, ofTime, passed)) };
+}
+
+/** `options ?? {}` (see `otherwise`) does not count, because its fallback has no timeout. */
+function isUnresolved(outcome: Outcome): boolean {
+  return outcome.kind === 'unknown' && outcome.otherwise === undefined;
 }
 
 /** The deadline that a client gets when every call has, or may have, its own timeout. Intentionally blocking calls are exempt. */
