@@ -55,7 +55,7 @@ describe('grouping by fix', () => {
     expect(text).toMatch(/^src\/a.ts:2:3 {2}\w+ {2}require-jitter\n.+jitter/m);
     expect(text).toMatch(/^src\/a.ts:2:3 {2}low {2}require-backoff\n.+2 s.*\n {2}why .+\n {2}fix /m);
     expect(text).toContain('Details: npx --no-install fallacies explain require-jitter');
-    expect(text).toContain('  also src/b.ts:4:29\n');
+    expect(text).toContain('  also src/b.ts:4:29  `axios.delete` has no timeout.\n');
   });
 });
 

@@ -79,6 +79,12 @@ describe('hotspots', () => {
     expect((await fallacies(root, 'check', '--quiet')).stdout).not.toContain('hotspot');
   });
 
+  it('name their code where a failing run lists them', async () => {
+    const lock = 'export async function run(store, id) { await store.update({ id }, { lockedBy: id }); }';
+    const { stdout } = await fallacies(scratch({ 'a.js': lock, 'load.js': FINDING }), 'check');
+    expect(stdout).toMatch(/a\.js:1:\d+ {2}hotspot {2}\S+ {2}`store\.update`/);
+  });
+
   it('are counted with a note when the answers have a mistake', async () => {
     const { code, stdout, stderr } = await fallacies(project(CODE, 'hotspots:\n  main.js: no'), 'check');
     expect(code).toBe(0);

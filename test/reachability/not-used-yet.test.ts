@@ -243,7 +243,7 @@ describe('the user of code that no server code uses', () => {
     const root = service({ 'test/rates.test.ts': calling('loadRates') });
     await fallacies(root, 'baseline');
     const { code, stdout } = await fallacies(root, 'check');
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/Not counted: 1 fault in .* src\/rates\.ts\n/s)]);
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^Not counted: 1 fault in .{1,80}$/m)]);
   });
 });
 

@@ -40,6 +40,15 @@ describe('the terminal report', () => {
   const parts = { what: '`get` has no timeout.', why: 'It hangs.', fix: 'Pass `timeout`.' };
   const noted = (...tags: string[]) => ({ ...parts, tags, notes: tags.map((tag) => `Mind the ${tag}.`) });
 
+  it('says what is wrong at a further place if that differs', () => {
+    const findings = [
+      finding('require-timeout', at('src/a.ts', 1), parts),
+      finding('require-timeout', at('src/b.ts', 1), parts),
+      finding('require-timeout', at('src/c.ts', 1), { ...parts, what: '`sendPayout` has no timeout.' }),
+    ];
+    expect(print({ findings })).toContain('  also src/b.ts:1:3\n       src/c.ts:1:3  `sendPayout` has no timeout.\n');
+  });
+
   it('labels related code of the same file, and prints each part on its own row', () => {
     const start = { line: 4, column: 14, offset: text.indexOf('other') };
     const related = [

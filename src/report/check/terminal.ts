@@ -53,9 +53,9 @@ export function toTerminal(report: CheckReport, options: TerminalOptions): strin
     const listed = options.blocks === true && report.summary.baselined === undefined ? headlineHotspots(unlisted, groups.flat()) : [];
     if (groups.length + listed.length > 0) blocks.push(wrap('Hotspots are code for a person to judge, and do not fail the run:', width));
     blocks.push(...groups.map((group) => hotspotBlock(group, palette, width)));
-    if (listed.length > 0) blocks.push(listed.map((hotspot) => shortLine(hotspot, palette)).join('\n'));
+    if (listed.length > 0) blocks.push(listed.map((hotspot) => wrap(hotspotLines(hotspot, palette).join('  '), width, '  ')).join('\n'));
   }
-  if (!report.hotspots) blocks.push(...excusedFiles(openHotspots).map((text) => wrap(text, width)));
+  if (!report.hotspots) blocks.push(...excusedFaults(openHotspots).map((text) => wrap(text, width)));
   blocks.push(...placeBlocks(places, palette, width, launcher));
   if (report.reviewerRisks && !report.risksError) blocks.push(...riskBlocks(report, palette, width));
   if (unknown.length > 0) blocks.push([palette.bold('unknown'), ...unknown.map((text) => listItem(text, width))].join('\n'));
@@ -81,11 +81,10 @@ function hotspotsToPrint(
 }
 
 /** Someone who has just written a fault would otherwise wonder why the run passes. */
-function excusedFiles(hotspots: readonly ReviewedHotspot[]): readonly string[] {
-  const paths = hotspots.filter(({ source }) => source === 'unused-code').map(({ location }) => visible(location.path));
-  if (paths.length === 0) return [];
-  const faults = `${count(paths.length, 'fault')} in code that seems to run only in tests, a browser, a tool or development`;
-  return [`Not counted: ${faults}. See --show hotspots for ${[...new Set(paths)].sort().join(', ')}`];
+function excusedFaults(hotspots: readonly ReviewedHotspot[]): readonly string[] {
+  const { length } = hotspots.filter(({ source }) => source === 'unused-code');
+  if (length === 0) return [];
+  return [`Not counted: ${count(length, 'fault')} in code that no production server seems to run. See --show hotspots.`];
 }
 
 /** Nothing was found, not even an accepted finding, and most files were skipped. Skipping tests and ignored files surprises nobody. */
@@ -139,10 +138,6 @@ function hotspotLines(hotspot: ReviewedHotspot, palette: Palette): readonly stri
     visible(note === undefined ? question : `${question} ${note}`),
     idOf(hotspot, palette),
   ];
-}
-
-function shortLine(hotspot: ReviewedHotspot, palette: Palette): string {
-  return hotspotLines({ ...hotspot, question: hotspot.asks ?? hotspot.question }, palette).join('  ');
 }
 
 function idOf({ fingerprint }: ReviewedHotspot, palette: Palette): string {
