@@ -86,13 +86,10 @@ const client = {
 } as const;
 
 /** A plain object needs no import. Before 3.521.0 the SDK takes it for a handler, and every call fails. */
-const withEdit = (ms: number) => ({
-  variants: [{
-    when: { package: '@aws-sdk/client-*', versions: '>=3.521.0', imported: true },
-    fix: `set \`${http1Handler(ms)}\` in the config`,
-    suggest: { option: 'requestHandler.socketTimeout', value: 'ms' },
-  }],
-}) as const;
+const plainHandler = (ms: number): string => `requestHandler: { socketTimeout: ${ms} }`;
+const takesPlainObject = { package: '@aws-sdk/client-*', versions: '>=3.521.0', imported: true } as const;
+const withPlainObject = (ms: number) => ({ when: takesPlainObject, fix: `set \`${plainHandler(ms)}\` in the config` });
+const withEdit = (ms: number) => ({ variants: [{ ...withPlainObject(ms), suggest: { option: 'requestHandler.socketTimeout', value: 'ms' } }] }) as const;
 
 const http2Idle = {
   ...msAtClient, coverage: 'idle', off: [0],
@@ -206,8 +203,13 @@ export default library({
       forWrites: retried.forWrites,
     },
     slow: { ...client, ...withEdit(120_000), fix: `set \`${http1Handler(120_000)}\` in the config`, forWrites: abortEachCall(120_000), transferClients: ['S3', 'S3Client', 'Glacier', 'GlacierClient'] },
-    models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config` },
-    functions: { ...client, ...invokeOnce(http1Handler(910_000)), forReads: { fix: client.fix, attempts: 'configured', clients: ['Lambda', 'LambdaClient'] } },
+    models: { ...client, fix: `set \`${http1Handler(300_000)}\` in the config`, variants: [withPlainObject(300_000)] },
+    functions: {
+      ...client,
+      ...invokeOnce(http1Handler(910_000)),
+      variants: [{ when: takesPlainObject, ...invokeOnce(plainHandler(910_000)) }],
+      forReads: { fix: client.fix, attempts: 'configured', clients: ['Lambda', 'LambdaClient'] },
+    },
     http2: { ...http2, ...retried },
     modelsHttp2: { ...http2, fix: `set \`${http2Handler(300_000)}\` in the config` },
     functionsHttp2: { ...http2, ...invokeOnce(http2Handler(910_000)) },

@@ -111,8 +111,8 @@ describe('AWS SDK v3', () => {
     );
 
   it.each([
-    ['lambda', 'LambdaClient', 'socketTimeout: 910000 }), maxAttempts: 1'],
-    ['lambda', 'Lambda', 'socketTimeout: 910000 }), maxAttempts: 1'],
+    ['lambda', 'LambdaClient', 'socketTimeout: 910000 }, maxAttempts: 1'],
+    ['lambda', 'Lambda', 'socketTimeout: 910000 }, maxAttempts: 1'],
     ['s3', 'S3Client', 'socketTimeout: 120000'],
     ['ssm', 'SSMClient', 'socketTimeout: 30000'],
     ['bedrock-runtime', 'BedrockRuntimeClient', 'NodeHttp2Handler({ requestTimeout: 300000'],

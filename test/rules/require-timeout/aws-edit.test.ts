@@ -36,3 +36,18 @@ it('writes no configured duration that would cut a long poll', async () => {
   const edit = await editFor('3.900.0', "region: 'a', maxAttempts: 1", poll, { suggestedTimeout: 5000 });
   expect(Number(edit?.match(/\d+/)?.[0] ?? Infinity)).toBeGreaterThan(20_000);
 });
+
+it.each([
+  ['3.900.0', 'KMS', 'SignCommand', HANDLER],
+  ['3.900.0', 'Lambda', 'InvokeCommand', 'requestHandler: { socketTimeout: 910000 }, maxAttempts: 1'],
+  ['3.515.0', 'KMS', 'SignCommand', 'requestHandler: new NodeHttpHandler({ socketTimeout: 30000 })'],
+])('advises SDK %s of %s the form that it takes', async (version, service, command, advised) => {
+  const name = `@aws-sdk/client-${service.toLowerCase()}`;
+  const root = scratch({
+    'package.json': JSON.stringify({ dependencies: { [name]: version } }),
+    'a.js': `import { ${service}Client, ${command} } from '${name}';
+      const client = new ${service}Client({}); export const run = (input) => client.send(new ${command}(input));`,
+  });
+  const { findings } = await checkJson(root, '--rule', 'require-timeout');
+  expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining(`\`${advised}\``)]);
+});
