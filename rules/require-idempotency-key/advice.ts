@@ -11,13 +11,16 @@ export interface Advice {
   readonly notes: readonly Note[];
 }
 
-type Keyed = Pick<RepeatedEffect, 'syntax' | 'providerKey' | 'repeats'>;
+type Keyed = Pick<RepeatedEffect, 'syntax' | 'providerKey' | 'keyOption' | 'repeats'>;
 
-export function keyAdvice({ syntax, providerKey, repeats }: Keyed): Advice {
-  const { sameKey, ifHonoured } = cures.idempotencyKey.variants;
+export function keyAdvice({ syntax, providerKey, keyOption, repeats }: Keyed): Advice {
+  const { sameKey, ifHonoured, ifForThisCall } = cures.idempotencyKey.variants;
   const pays = repeats?.kind === 'payment';
   // A header that the receiver ignores would only clear the finding, so code is printed for a known provider alone.
-  if (providerKey === undefined) return { fix: ifHonoured, notes: pays ? [retryNotes.declined, moneyExamples.payment] : [] };
+  if (providerKey === undefined) {
+    const fix = keyOption === undefined ? ifHonoured : `The library takes a key as \`${keyOption}\`. ${ifForThisCall}`;
+    return { fix, notes: pays ? [retryNotes.declined, moneyExamples.payment] : [] };
+  }
   return { fix: withCode(keyLine(syntax), sameKey), notes: pays ? [providerKey, moneyExamples.payment] : [providerKey] };
 }
 

@@ -27,7 +27,7 @@ it.each([
   const send = (key: string) =>
     messagesOf(`import * as sdk from '${name}'; import pRetry from 'p-retry';
       export const send = (id) => pRetry(() => ${call}({ name: 'a', ${key} }), { retries: 3 });`);
-  expect(await send('')).toEqual([expect.stringContaining('If the receiver documents an idempotency key')]);
+  expect(await send('')).toEqual([expect.stringContaining(`takes a key as \`${field}\``)]);
   expect(await send(`${field}: crypto.randomUUID()`)).toEqual([expect.stringContaining('a new idempotency key')]);
   expect(await send(`${field}: id`)).toEqual([]);
 });

@@ -1,6 +1,9 @@
 /** Messages and requests that are lost or repeated. */
 import type { Cure } from './cure.ts';
 
+const OWN_KEY =
+  'give each operation its own, reused in every attempt and rerun. If not, and a duplicate is worse than a loss, resend only what cannot have taken effect: after a timeout or 5xx, it may have.';
+
 export const deliveryCures = {
   outbox: {
     fix: 'Send it after the commit. If it must not be lost, write it to an outbox table in the transaction, and let a job send it until that succeeds, perhaps twice.',
@@ -21,8 +24,8 @@ export const deliveryCures = {
       stableKey:
         'Give each operation its own key, never made from the current date or time, and reused in every attempt and rerun. Replace it only after a definite decline, which a timeout or 5xx is not.',
       invoice: 'Save one invoice in a unique row for this payment, and pay that invoice in every attempt and rerun.',
-      ifHonoured:
-        'If the receiver documents an idempotency key, give each operation its own, reused in every attempt and rerun. If not, and a duplicate is worse than a loss, resend only what cannot have taken effect: after a timeout or 5xx, it may have.',
+      ifHonoured: `If the receiver documents an idempotency key, ${OWN_KEY}`,
+      ifForThisCall: `If it documents that for this call, ${OWN_KEY}`,
       payment:
         'Each payment must be made once: none may be repeated, stay unpaid after a decline, or block another. So each needs a stored key of its own, also for each period if it recurs. The id of a wallet, or of an order with several recipients, is no such key. A key alone is not enough, so follow a whole example.',
       withoutTime:
