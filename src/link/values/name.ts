@@ -29,9 +29,12 @@ function nameOf(unit: FileUnit, id: ValueId, depth: number): string {
   if (element !== undefined) return element;
   if (value.kind === 'member' && typeof value.property === 'string' && isDestructuredImport(unit, id, value.object))
     return value.property === 'default' ? (bindingName(unit, id) ?? '…') : value.property;
-  if (value.kind === 'member')
-    return `${nameOf(unit, value.object, depth + 1)}.${typeof value.property === 'string' ? value.property : '[…]'}`;
-  return intrinsicName(unit, value) ?? bindingName(unit, id) ?? derivedName(unit, value, depth);
+  if (value.kind !== 'member') return intrinsicName(unit, value) ?? bindingName(unit, id) ?? derivedName(unit, value, depth);
+  const object = nameOf(unit, value.object, depth + 1);
+  if (typeof value.property !== 'string') return `${object}.[…]`;
+  // In `({ fetch }) => fetch(url)`, the parameter has no name of its own.
+  const isDestructured = object === '…' && unit.value(value.object)?.kind === 'parameter';
+  return isDestructured ? value.property : `${object}.${value.property}`;
 }
 
 /** `const { db } = await import('./db')` is named like `import { db } from './db'`. */

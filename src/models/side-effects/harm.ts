@@ -41,14 +41,18 @@ export function namedTableOf({ resource: { table } }: ReachedEffect['effect']): 
   return table?.includes(':') === false ? table : undefined;
 }
 
-/** A write in words that lead a reader to it: its call, and its table or else the function that makes it. */
-export function describeWrite(reached: ReachedEffect): string {
+/**
+ * A write in words that lead a reader to it: its call, and its table or else the function that makes it.
+ * A handler such as `POST` is named with its file, unless the words stand `besidePlace`.
+ */
+export function describeWrite(reached: ReachedEffect, { besidePlace = false } = {}): string {
   const table = namedTableOf(reached.effect);
   const name = shortName(reached.effect);
   const call = name.includes(' ') ? name : `\`${name}\``;
   if (table !== undefined && !call.toLowerCase().includes(table.toLowerCase())) return `${call} on \`${table}\``;
   const [host] = functionNames(reached);
-  return host === undefined ? call : `${call} in \`${withFileIfMethod(host, reached.effect.ref.unit.path)}\``;
+  if (host === undefined) return call;
+  return `${call} in \`${besidePlace ? host : withFileIfMethod(host, reached.effect.ref.unit.path)}\``;
 }
 
 function kindOf(program: Program, reached: ReachedEffect, repeated: readonly CallRef[], names?: Names): RepeatedWrite['kind'] {

@@ -85,8 +85,7 @@ function siteOfFirstWrapped(
   const deadline = unknownIfIntentionalWait(caller, toDeadline(outcome, facts));
   if (deadline.kind === 'none' && hasCommonCause(program, caller.unit, wrapped)) return [];
   const isRetried = isRemote(callee) && retriesRequest(program, all);
-  // A destructured parameter has no name of its own: `….load`.
-  const name = calleeText(caller.unit, caller.call).replace(/^…\./, '');
+  const name = calleeText(caller.unit, caller.call);
   const remedy = remedyForCaller({ name, isRetried, passesSignal: outcome.kind === 'no-timer' }, wrapped, adviceAt(program, facts, inner));
   const uses = deadline.kind === 'none' && !isRemote(callee) ? usesOfInstance(program, caller.unit, inner) : [];
   const noted = withNotes(program, facts, inner, { ...remedy, ...callTimingAt(program, facts, inner) }, deadline, resendingOf, caller.unit);
