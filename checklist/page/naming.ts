@@ -9,7 +9,11 @@ const LIST = new Intl.ListFormat('en-GB');
 /** `Redis, Stripe, orders and 2 more`. One more is named too. */
 export function someOf(names: readonly string[], limit: number = MAX_NAMED): string {
   const distinct = [...new Set(names)].map((name) => name.replace(hostCalledBy(''), 'the host called by '));
-  return LIST.format(distinct.length > limit + 1 ? [...distinct.slice(0, limit), `${distinct.length - limit} more`] : distinct);
+  const more = distinct.length > limit + 1 ? [`${distinct.length - limit} more`] : [];
+  // In "the host called by a.js and Redis", the second name would read as another caller. A count after the file prevents that.
+  const endsInCaller = (name: string): number => Number(name.includes('the host called by ') && !name.endsWith(')'));
+  const shown = (more.length > 0 ? distinct.slice(0, limit) : distinct).toSorted((a, b) => endsInCaller(a) - endsInCaller(b));
+  return LIST.format([...shown, ...more]);
 }
 
 export type PlaceNamer = (places: readonly Place[]) => string;

@@ -85,6 +85,11 @@ it('names an unknown host as part of the sentence', async () => {
   expect(await row(root, 1)).toContain('No timeout on the host called by main.js');
 });
 
+it('names an unknown host after the known ones', async () => {
+  const root = service("exports.any = (url) => fetch(url);\nexports.news = () => fetch('https://news.example.com');");
+  expect(await row(root, 1)).toContain('news.example.com and the host called by main.js');
+});
+
 it('a low problem is a gap, and fails nothing', async () => {
   const root = service(LOOP);
   expect(await standing(root, 2)).toMatchObject({ verdict: 'not seen', label: 'Has gaps', minor: [{ id: 'chatty-loop' }] });
