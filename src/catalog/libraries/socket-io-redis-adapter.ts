@@ -1,5 +1,7 @@
 import { library, type Entry } from '../library.ts';
 
+const adapter = { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 1 }, blocking: true, uncaughtOn: [0, 1] } as const;
+
 export default library({
   packages: ['@socket.io/redis-adapter'],
   category: 'realtime',
@@ -7,8 +9,9 @@ export default library({
   exports: { '.': 'module' },
   kinds: {
     module: {
+      call: adapter,
       members: {
-        createAdapter: { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 1 }, blocking: true, uncaughtOn: [0, 1] },
+        createAdapter: adapter,
         // It catches a failed publish, but no failed subscription to a room.
         createShardedAdapter: { is: 'client', returns: 'adapter', options: [2], adopts: { argument: 0 }, uncaughtOn: [1] },
       },

@@ -121,6 +121,16 @@ describe("a client of Socket.IO's adapter", () => {
     },
   );
 
+  it('makes the advice for every Redis client conditional if it cannot be traced', async () => {
+    const other = `const redis = new Redis({ host: 'cache' }); ${READ}`;
+    const untraced = "export const adapter = (registry) => require('@socket.io/redis-adapter')(registry.get('pub'), registry.get('sub'));";
+    const [doubtful] = await service(other + untraced);
+    expect(doubtful.fix).toMatch(/but if `.+` gets a client from here, only on a second client/);
+    expect(hasEdit(doubtful)).toBe(false);
+    const [plain] = await service(other + ADAPTER);
+    expect([plain.fix, hasEdit(plain)]).toEqual(['Set `commandTimeout: 5000` in the options.', true]);
+  });
+
   it("keeps the timeout from the sharded adapter's subscriber", async () => {
     const [{ fix }] = await service(ADAPTER.replace('createAdapter', 'createShardedAdapter'));
     expect(fix).toContain('and unset it on each copy that goes to `createShardedAdapter`');

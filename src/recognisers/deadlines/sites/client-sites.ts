@@ -59,7 +59,7 @@ export function clientSite(program: Program, ref: CallRef, callee: OperationCall
     ...describeLibraryCall(program, ref, callee.library),
     subject: 'client',
     deadline,
-    ...adjustForBlockingCommands(program, client, uses, adjustForUncaughtCommands(uses, noted)),
+    ...adjustForBlockingCommands(program, client, uses, adjustForUncaughtCommands(program, ref, facts, uses, noted)),
     ...urlEvidenceOf(program, client, deadline),
     ...missingPoolWait(program, client, deadline),
     ...unlimitedHandshake(program, client, facts),

@@ -101,7 +101,7 @@ function siteOfFirstWrapped(
       isRemote(callee) &&
       isUnawaitedTelemetry(program, inner, callee, [caller]) && { unawaitedTelemetry: true }),
     uses: 1,
-    remedy: adjustForUncaughtCommands(uses, noted),
+    remedy: adjustForUncaughtCommands(program, inner, facts, uses, noted),
     ...wholeAttemptAdvice(program, facts, inner, deadline),
     ...(hasWorkerOptions(program, { creation: inner, operation: callee.operation }) && { blocking: 'perhaps' }),
     ...(facts.whenOff !== undefined && { whenOff: facts.whenOff }),
