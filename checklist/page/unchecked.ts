@@ -1,6 +1,6 @@
 /** Why the code was not checked against a guideline, and how to change that. It reads only the review. */
 import type { BlindSpot, GuidelineReview, Review } from '../model/review.ts';
-import { IGNORED_CLIENT, MANY_UNRESOLVED_IMPORTS } from '../model/unresolved-imports.ts';
+import { stepFor } from '../model/blind-spot-step.ts';
 import type { Said } from './against.ts';
 import { someOf } from './naming.ts';
 import { NO_REMOTE_CALL } from './opening.ts';
@@ -35,13 +35,4 @@ function unfollowedName(spot: BlindSpot, { serviceDependencies }: Review): strin
   if (spot.kind !== 'untraced client') return spot.package;
   const peer = serviceDependencies.find(({ at }) => at.some(({ path, line }) => path === spot.path && line === spot.line))?.peer;
   return serviceDependencies.some((one) => one.peer === peer && one.calls > 0) ? undefined : peer;
-}
-
-/** What closes a gap, with commands and settings in backticks and no full stop. Undefined if only reading the code helps. */
-export function stepFor({ kind, reason, package: name }: BlindSpot): string | undefined {
-  const command = `fallacies explain ${name ?? ''}`;
-  if (name !== undefined && reason.endsWith(command)) return `To describe its calls, run \`${command}\``;
-  if (kind === IGNORED_CLIENT) return 'Describe its calls in the `clients` setting';
-  if (kind === 'unreached code') return 'If a service runs code that was not reached, list its entry file in the `services` setting';
-  return kind === MANY_UNRESOLVED_IMPORTS ? 'Generate the missing code, or map its imports with `paths` in a tsconfig' : undefined;
 }

@@ -1,5 +1,5 @@
 /** The table of verdicts with every item of the checklist, as Markdown for a pull request or design document. */
-import { MARKDOWN_ATTRIBUTION } from '../guidelines/attribution.ts';
+import { markdownAttribution } from '../model/attribution.ts';
 import type { Evidence, GuidelineRating, ItemReview, Review } from '../model/review.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { actionTable } from './actions.ts';
@@ -52,7 +52,7 @@ export function toMarkdownChecklist(review: Review, { base = '' }: PageOptions =
     title: checklistTitle(review),
     byline: `${bylineOf(review, concludedEntries(review).length > 0 ? ageOf(review) : undefined)} ${review.statement}`,
     sections: withContent([
-      { id: 'items', title: '', blocks: [...notes, table(COLUMNS, rows), VERDICT_LEGEND, MARKDOWN_ATTRIBUTION] },
+      { id: 'items', title: '', blocks: [...notes, table(COLUMNS, rows), VERDICT_LEGEND, markdownAttribution(guidelines)] },
       { id: 'actions', title: 'Actions', blocks: [actionTable(review, markup)] },
       reviewerRiskSection(review, markup),
       ...recordedSections(review, markup),

@@ -1,4 +1,4 @@
-import { MARKDOWN_ATTRIBUTION } from '../guidelines/attribution.ts';
+import { markdownAttribution } from '../model/attribution.ts';
 import type { CitedLines, Review } from '../model/review.ts';
 import { groupBy } from '../../src/base/group-by.ts';
 import { text } from '../../src/report/markdown-text.ts';
@@ -32,7 +32,7 @@ export function toMarkdown(review: Review, { evidence = false, base = '', files 
   }
   const page = write(withShortLabels(markdownMarkup(review, base), files, reference));
   const references = [...urls].map(([name, url]) => `[${name}]: ${url}`).join('\n');
-  const written = markdownPage(page, `${MARKDOWN_ATTRIBUTION}\n\n${references}`.trimEnd());
+  const written = markdownPage(page, `${markdownAttribution(review.guidelines)}\n\n${references}`.trimEnd());
   // NUL, which no escaped text has, ends a bare reference. That needs `[]` where it would start another link or a definition.
   return written.replace(/\0(?=[(:[])/g, '[]').replaceAll('\0', '');
 }

@@ -213,7 +213,7 @@ it('gives no credit for a deadline that only some callers pass', async () => {
 });
 
 it('gives no credit for a timeout that Octokit ignores', async () => {
-  const files = (version) => ({
+  const files = (version: string) => ({
     'package.json': JSON.stringify({ scripts: { start: 'node main.js' }, dependencies: { express: '5', '@octokit/rest': version } }),
     'main.js': `const github = new (require('@octokit/rest').Octokit)({ request: { timeout: 9000 } });
       require('express')().get('/', () => github.rest.repos.get({ owner: 'a', repo: 'b' })).listen(80);`,

@@ -1,18 +1,19 @@
 /** Things that a review must not claim, each beside the look-alike for which the claim is true. */
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../checklist/index.ts';
 import { toMarkdown } from '../../checklist/render/index.ts';
-import { itemOf, reviewOf } from '../system/support.ts';
+import { itemOf, reviewOf, type Files } from '../system/support.ts';
 
-const manifest = (name, dependencies, rest = {}) => JSON.stringify({ name, type: 'module', dependencies, ...rest });
-const app = (head, body, dependencies = {}) => ({
+const manifest = (name: string, dependencies?: object, rest = {}) => JSON.stringify({ name, type: 'module', dependencies, ...rest });
+const app = (head: string, body: string, dependencies = {}) => ({
   'package.json': manifest('shop', { express: '5', ...dependencies }, { scripts: { start: 'node main.js' } }),
   'main.js': `import express from 'express';\n${head}\nexpress().post('/run', async (req, res) => {\n${body}\n}).listen(3000);\n`,
 });
-const dependenciesOf = ({ pageDependencies }) => pageDependencies.map(({ name }) => name);
-const faultsOf = (review, item) => itemOf(review, item).evidence.filter(({ verdict }) => verdict === 'breaks');
+const dependenciesOf = ({ pageDependencies }: Review) => pageDependencies.map(({ name }) => name);
+const faultsOf = (review: Review, item: string) => itemOf(review, item).evidence.filter(({ verdict }) => verdict === 'breaks');
 
 describe('an Azure client whose construction is not known', () => {
-  const named = async (...packages) =>
+  const named = async (...packages: string[]) =>
     dependenciesOf(
       await reviewOf({
         ...app(
@@ -76,8 +77,8 @@ it.each([
 
 describe('in a monorepo', () => {
   const ROOT = { 'package.json': JSON.stringify({ private: true, workspaces: ['packages/*'] }) };
-  const kindsOf = async (files) => (await reviewOf({ ...ROOT, ...files })).services.map(({ name, kind }) => `${name}: ${kind}`);
-  const user = (code) => ({
+  const kindsOf = async (files: Files) => (await reviewOf({ ...ROOT, ...files })).services.map(({ name, kind }) => `${name}: ${kind}`);
+  const user = (code: string) => ({
     'packages/notify/package.json': manifest('notify', { bus: '*' }, { scripts: { start: 'node index.js' } }),
     'packages/notify/index.js': code,
   });
@@ -125,8 +126,8 @@ describe('a module that git ignores', () => {
     "import { createClient } from './generated/stock.js';\nconst stock = createClient(process.env.STOCK_URL);",
     'res.json(await stock.listItems());',
   );
-  const reviewWith = (files) => reviewOf({ '.gitignore': 'generated\n', ...files });
-  const gapsOf = async (files) => (await reviewWith(files)).blindSpots.flatMap((spot) => spot.package ?? []);
+  const reviewWith = (files: Files) => reviewOf({ '.gitignore': 'generated\n', ...files });
+  const gapsOf = async (files: Files) => (await reviewWith(files)).blindSpots.flatMap((spot) => spot.package ?? []);
 
   it.each([{}, { 'generated/stock.js': 'export const createClient = (url) => ({ listItems: () => fetch(url) });' }])(
     'is listed as not followed where the code waits for it, whether or not it was generated',

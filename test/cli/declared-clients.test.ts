@@ -33,7 +33,7 @@ describe('a clients entry', () => {
   it.each([
     ['write', ['a.ts:1']],
     ['idempotent', []],
-    [undefined, []],
+    [undefined, ['a.ts:1']],
   ])('with the effect %s', async (effect, expected) => {
     const text = `${RETRY} import { chargeCard } from '@acme/pay'; export const run = (customer) => pRetry(() => chargeCard({ customer }));`;
     expect(await findingsIn(repository({ 'a.ts': text }, { module: '@acme/pay', export: 'chargeCard', effect }), KEY)).toEqual(expected);

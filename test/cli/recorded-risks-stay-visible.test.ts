@@ -15,7 +15,7 @@ async function recorded(...entries: readonly object[]): Promise<string> {
 
 it.each([[[RISK]], [[RISK, CONCLUSION]]])('the brief page names a recorded risk of %j', async (entries) => {
   const { stdout } = await fallacies(await recorded(...entries), 'review', '--format', 'brief');
-  expect(stdout).toMatch(/1 Critical +Orders are lost.*sync\.js:2/);
+  expect(stdout).toMatch(/Start here.*\nCritical +Orders are lost.*\n +src\/sync\.js:2/);
 });
 
 it('--no-answers --since reports no change in what it did not read', async () => {

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { toChecklist } from '../../src/index.ts';
+import { toChecklist, type Review } from '../../src/index.ts';
 import { answersText } from '../support/answer-project.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { violations } from '../support/schemas.ts';
@@ -12,7 +12,7 @@ const { released, releasedCheck, readJson, copyOfService, output, review, review
   '0.19.0',
   'ferry',
 );
-const stored = (file) => path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.19.0', file);
+const stored = (file: string) => path.resolve(import.meta.dirname, '../../fixtures/compatibility/0.19.0', file);
 
 it("has files that are valid by today's schemas", () => {
   expect([
@@ -51,7 +51,7 @@ it('takes nothing for new since its outcome or its report', async () => {
 });
 
 it("gives its reviews today's verdicts, and keeps their credits", async () => {
-  const blank = readJson('review-blank.json');
+  const blank = readJson('review-blank.json') as Review;
   expect(blank.guidelines.slice(1, 3).map(({ standing }) => standing.label)).toEqual(['Has gaps', 'No fault found']);
   for (const text of [toChecklist(blank), await output(copyOfService(), 'merge', stored('review-blank.json'))]) {
     expect(text).toMatch(/Remote calls are not local calls\S* \| For the team[^]+Retries are designed\S* \| For the team/);
@@ -62,7 +62,7 @@ it("gives its reviews today's verdicts, and keeps their credits", async () => {
 
 it('loses no entry when the record is written again', async () => {
   const root = copyOfService();
-  const entries = parse(answersText(root));
+  const entries = parse(answersText(root)) as object;
   expect(await fallacies(root, 'answer', 'G2', '--rating', 'partly', '--why', 'Few calls', '--by', 'team')).toMatchObject({ code: 0 });
   expect(parse(answersText(root))).toMatchObject(entries);
 });

@@ -85,7 +85,7 @@ describe('compiled code', () => {
   });
 
   it.each([
-    ['that others can write', (folder: string) => (mkdirSync(folder), chmodSync(folder, 0o770))],
+    ['that others can write', (folder: string) => chmodSync(mkdirSync(folder, { recursive: true }) ?? folder, 0o770)],
     ['that others can replace', (folder: string) => chmodSync(path.dirname(folder), 0o777)],
     ['that is a link', (folder: string) => symlinkSync(scratch(), folder)],
   ])('is neither read from nor kept in a folder %s', async (_name, prepare) => {

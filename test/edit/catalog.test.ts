@@ -29,7 +29,7 @@ describe('the timeout edit of every catalog entry', () => {
     const usages = usagesOf(library).filter(({ operation }) => 'deadline' in operation && operation.deadline === name);
     const { bounds = [] } = library.deadlines?.[name] ?? {};
     const edited = usages.flatMap(({ source, dependencies, operation }) => {
-      const called = [...bounds, ...('openedBy' in operation && operation.openedBy !== undefined ? [operation.openedBy] : [])];
+      const called = [...bounds, ...('openedBy' in operation ? [operation.openedBy] : [])];
       const text = source(REQUIRED_OPTIONS[library.id]) + called.map((method) => `(await use()).${method}();\n`).join('');
       const site = sitesIn(text, dependencies).deadlines.at(-1);
       const isUnset =

@@ -190,7 +190,7 @@ const EXTRACTIONS: Readonly<Record<string, Edit>> = {
 };
 
 /** The ways in which a faulty call becomes a helper: the files before and after, and the one that exports the helper. */
-const HELPERS = {
+const HELPERS: Record<string, { before: (names: Names) => string; after: (names: Names) => Files; home?: string }> = {
   'new function': { before: direct, after: (names) => ({ 'a.js': put(names) + sender(names, viaPut(names)) }) },
   'new file': {
     before: direct,
@@ -206,14 +206,14 @@ const HELPERS = {
     after: (names) => ({ 'a.js': `export const ${names.fn} = (id, note) =>\n  ${names.fn}Put(${address(names)}, note);\n${put(names)}` }),
   },
 };
-const asWritten = ({ fn }) => `export async function ${fn}Put(to, note) { ${sending('to')} }\n`;
-const sound = (names) => fn(`${names.fn}Too`, sending(OTHER(names), LIMIT));
-const rerouted = (names) => fn(`${names.fn}Too`, viaPut(names, OTHER(names)));
-const from = (names, home = 'a.js') => `import { ${names.fn}Put } from './${home}';\n`;
+const asWritten = ({ fn }: Names) => `export async function ${fn}Put(to, note) { ${sending('to')} }\n`;
+const sound = (names: Names) => fn(`${names.fn}Too`, sending(OTHER(names), LIMIT));
+const rerouted = (names: Names) => fn(`${names.fn}Too`, viaPut(names, OTHER(names)));
+const from = (names: Names, home = 'a.js') => `import { ${names.fn}Put } from './${home}';\n`;
 const SAFE = `export const safe = (to, body) => fetch(to, { method: 'PUT', body, ${LIMIT} });\n`;
 
 /** Where a sound call is before and after it is merged into that helper. Each extends the files of the helper. */
-const SOUND_CALLS = {
+const SOUND_CALLS: Record<string, Record<'before' | 'after', (names: Names, files: Files, home?: string) => Files>> = {
   'the same file': {
     before: (names, files) => ({ ...files, 'a.js': files['a.js'] + sound(names) }),
     after: (names, files) => ({ ...files, 'a.js': files['a.js'] + rerouted(names) }),
@@ -237,9 +237,9 @@ const SOUND_CALLS = {
 };
 
 /** Each helper alone, beside a sound call that stays, and with each sound call merged into it. */
-function merges() {
+function merges(): Record<string, Edit> {
   return Object.fromEntries(
-    Object.entries(HELPERS).flatMap(([helper, { before, after, home }]) => [
+    Object.entries(HELPERS).flatMap(([helper, { before, after, home }]): [string, Edit][] => [
       [
         `${helper} beside a sound call`,
         edit(
@@ -248,7 +248,7 @@ function merges() {
           (names) => ({ ...after(names), 'c.js': `// Sound.\n${sound(names)}` }),
         ),
       ],
-      ...Object.entries(SOUND_CALLS).map(([place, call]) => [
+      ...Object.entries(SOUND_CALLS).map(([place, call]): [string, Edit] => [
         `${helper} that takes a sound call of ${place}`,
         edit(
           1,
@@ -260,9 +260,9 @@ function merges() {
   );
 }
 
-const cached = ({ fn }) => `export const kept = (store, key) => store.${fn}Get(key);\n`;
-const peerClass = ({ fn }) => `export class Peer { ${fn}Get(to, body) { return fetch(to, { method: 'PUT', body }); } }\n`;
-const injected = (names, to) => `await id.peer.${names.fn}Get(${to}, note);`;
+const cached = ({ fn }: Names) => `export const kept = (store, key) => store.${fn}Get(key);\n`;
+const peerClass = ({ fn }: Names) => `export class Peer { ${fn}Get(to, body) { return fetch(to, { method: 'PUT', body }); } }\n`;
+const injected = (names: Names, to: string) => `await id.peer.${names.fn}Get(${to}, note);`;
 
 const MERGES: Readonly<Record<string, Edit>> = {
   ...merges(),

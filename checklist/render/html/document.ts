@@ -1,4 +1,4 @@
-import { attribution } from '../../guidelines/attribution.ts';
+import { attribution } from '../../model/attribution.ts';
 import type { CitedLines, Review } from '../../model/review.ts';
 import { checklistTitle } from '../text-page/verdicts.ts';
 import { hasConclusion } from '../conclusion.ts';
@@ -50,7 +50,10 @@ export function htmlDocument(review: Review, sources: HtmlSources, { evidence = 
       code.data(),
       form.data(),
     ],
-    footer: [...attribution((words, href) => h('a', { href, rel: 'noreferrer' }, words)), sources.isRedacted && ` ${REDACTED}`],
+    footer: [
+      ...attribution(review.guidelines, (words, href) => h('a', { href, rel: 'noreferrer' }, words)),
+      sources.isRedacted && ` ${REDACTED}`,
+    ],
     script: SCRIPT,
   });
 }

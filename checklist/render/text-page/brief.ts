@@ -118,5 +118,5 @@ function closingLines(review: Review, given: string | undefined, { cyan, dim, ye
     describe ? withCommand('Describe them:', describe) : step && wrap(`${step.replaceAll('`', '')}.`, width),
     wrap(dim(LIMITS), width),
     withCommand(page, spaced(commandFor(review, 'review'), given, '-o review.html')),
-  ].flatMap((line) => line || []);
+  ].flatMap((line) => (line === undefined || line === '' ? [] : line));
 }

@@ -2,7 +2,7 @@
 import type { BlindSpot, Review, ServiceDependency } from '../../model/review.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
-import { stepFor } from '../../page/unchecked.ts';
+import { stepFor } from '../../model/blind-spot-step.ts';
 import { incompleteClause } from '../../../src/report/incomplete.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { type Markup } from '../markup.ts';

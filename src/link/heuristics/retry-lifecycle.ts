@@ -6,9 +6,10 @@ export const CONNECT_FUNCTION = heuristic(
   ['connect', 'createChannel'],
   ['disconnect'],
 );
+/** For names in snake case. */
 export const RESTART_FUNCTION = heuristic(
-  /re_?(start|connect|open|join|establish|subscribe|listen)(?!(?-i:[a-z]))/i,
-  ['scheduleRestart', 'reconnectFeed'],
+  /re_?(start|connect|open|join|establish|subscribe|listen)(?![a-z])/,
+  ['schedule_restart', 'reconnect_feed'],
   ['restarted'],
 );
 export const RECONNECT_MENTION = heuristic(/reconnect/i, ['reconnect'], ['connect']);

@@ -1,15 +1,16 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import type { Review } from '../../../checklist/index.ts';
 import { toSummary } from '../../../checklist/render/index.ts';
 import { fallacies } from '../../support/real-cli.ts';
 import { DEMO, DEMO_DATE } from './reviews.ts';
 
-const reviewOf = async (...flags) => {
-  const review = JSON.parse((await fallacies(DEMO, 'review', '--json', '--date', DEMO_DATE, ...flags)).stdout);
+const reviewOf = async (...flags: string[]) => {
+  const review = JSON.parse((await fallacies(DEMO, 'review', '--json', '--date', DEMO_DATE, ...flags)).stdout) as Review;
   return { ...review, repository: { name: 'shop', commit: '0123456789abcdef' } };
 };
 const [blank, answered] = [await reviewOf('--no-answers'), await reviewOf()];
-const screen = (review, width, colours = false) => toSummary(review, { colours, brief: true, width });
+const screen = (review: Review, width: number, colours = false) => toSummary(review, { colours, brief: true, width });
 
 it.each([60, 80, 120])('draws the demo in %i columns', async (width) => {
   await expect(screen(blank, width)).toMatchFileSnapshot(`screens/demo-${width}.txt`);

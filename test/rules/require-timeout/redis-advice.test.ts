@@ -6,7 +6,8 @@ const filesOf = (dependencies: object, code) =>
     ['package.json', JSON.stringify({ dependencies })],
     ['service.ts', code],
   ]);
-const reported = (dependencies, code) => findingsOf(filesOf(dependencies, code), { rules: ['require-timeout', 'no-ineffective-timeout'] });
+const reported = (dependencies: object, code) =>
+  findingsOf(filesOf(dependencies, code), { rules: ['require-timeout', 'no-ineffective-timeout'] });
 const hasEdit = ({ suggestion, unsafeSuggestion }) => (suggestion ?? unsafeSuggestion) !== undefined;
 
 const nodeRedis = (

@@ -7,6 +7,7 @@ import {
   POLL_SETTING,
   POLLING_FUNCTION,
   RESTART_FUNCTION,
+  snakeCase,
   WAIT_SCRIPT_PATH,
 } from '../../../link/heuristics/index.ts';
 import {
@@ -69,5 +70,5 @@ export function isConnectFunction(unit: FileUnit, id: FunctionId): boolean {
 
 /** Matches functions with a name like `scheduleRestart`. */
 export function isRestartFunction(unit: FileUnit, id: FunctionId): boolean {
-  return RESTART_FUNCTION.test(functionName(unit, id));
+  return RESTART_FUNCTION.test(snakeCase(functionName(unit, id)));
 }
