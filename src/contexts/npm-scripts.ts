@@ -3,6 +3,7 @@ import { runsTool, startsService } from '../base/script-names.ts';
 import { keepsRunning } from './keeps-running.ts';
 import type { Place } from './path-parts.ts';
 import { isPipelineScript } from './pipelines.ts';
+import { HAS_EXPORTS } from './text-signals.ts';
 
 /** The files that a package's scripts run. Paths are relative to the package and have no extension. */
 export interface NpmScripts {
@@ -64,7 +65,6 @@ function fileOfDeno(words: readonly string[]): string | undefined {
 const SCRIPTS = /^scripts?$/i;
 /** Only these directories can be tooling as a whole. Elsewhere scripts sit next to service code, such as a generator next to its client. */
 const TOOLS = /^(?:s?bin|cli|tasks|[\w-]{0,30}(?:tools?|scripts?))$/i;
-const HAS_EXPORTS = /^[ \t]*export\b|\bexports\b/m;
 
 /** The reason why a file is tooling, or undefined: a script runs it and it exports nothing, or scripts run the files around it. */
 export function toolingByScripts(place: Place, scripts: NpmScripts, text: string): string | undefined {

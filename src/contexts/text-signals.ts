@@ -66,6 +66,7 @@ const PAGE_ACTION = /(?<![.\w$])window\.(?:addEventListener|open|location\.(?:as
 /** `window.Orders = …`. */
 const WINDOW_ASSIGNMENT = /^window\.[\w$]{1,60}\s{0,5}=(?!=)/m;
 
+export const HAS_EXPORTS = /^[ \t]*export\b|\bexports\b/m;
 const ELEMENT_LOOKUP = /(?<![.\w$])document\.(?:getElement|querySelector|addEventListener)/g;
 /** A parsed page that is passed in or declared: `(document) =>`, `const { document } =`. */
 const OWN_DOCUMENT = /(?<![.\w$'"`])document\s{0,3}(?:[,:)}]|=(?!=))/;
@@ -126,8 +127,9 @@ export function postsToOwner({ text }: TextSignals): boolean {
 export function actsOnPage(signals: TextSignals): boolean {
   const { text } = signals;
   const actsOnWindow = text.includes('window.') && (PAGE_ACTION.test(text) || WINDOW_ASSIGNMENT.test(text));
-  // A file that a `<script>` tag loads has no imports. Node has `navigator` and `localStorage` too, but no `document`.
-  const isPlainScript = text.includes('document.') && signals.imports().length === 0 && matchesInCode(text, ELEMENT_LOOKUP).length > 0;
+  // A file that a `<script>` tag loads has no imports or exports. Node has `navigator` and `localStorage` too, but no `document`.
+  const isModule = (): boolean => signals.imports().length > 0 || HAS_EXPORTS.test(text);
+  const isPlainScript = text.includes('document.') && !isModule() && matchesInCode(text, ELEMENT_LOOKUP).length > 0;
   const isOnPage = actsOnWindow || ELEMENT.test(text) || (isPlainScript && !OWN_DOCUMENT.test(text));
   return isOnPage && usesBrowser(signals) && !/evaluate|jsdom/i.test(text);
 }

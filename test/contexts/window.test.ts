@@ -38,6 +38,7 @@ describe('a file in a package without a UI library', () => {
     "export const follow = (document) => fetch(document.querySelector('a').href);",
     "export const follow = (dom) => { const { document } = dom; return fetch(document.querySelector('a').href); };",
     "export const follow = async (page) => fetch(await page.evaluate(() => document.querySelector('a').href));",
+    "exports.follow = async (page) => fetch(await page.waitForFunction(() => document.querySelector('a').href));",
     "export const report = () => fetch(process.env.STATS, { headers: { 'user-agent': navigator.userAgent } });",
   ])('is server code when the document is its own, or it only uses what Node has too: %s', (text) => {
     expect(contextOf(text)).toBe('server');

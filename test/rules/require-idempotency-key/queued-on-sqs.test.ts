@@ -42,6 +42,7 @@ it.each([
     'ses.send(new SendEmailCommand({ Message: body }))',
   ],
   ["import AWS from 'aws-sdk'; const ses = new AWS.SES();", 'ses.sendEmail({ Message: body }).promise()'],
-])('still reports a mail that a webhook sends after %s', async (setUp, send) => {
+  ["import AWS from 'aws-sdk'; const sns = new AWS.SNS();", 'sns.publish({ PhoneNumber: event.phone, Message: body }).promise()'],
+])('still reports a mail or an SMS that a webhook sends after %s', async (setUp, send) => {
   expect(await reported(webhook(setUp, send))).toHaveLength(1);
 });

@@ -43,8 +43,8 @@ export function productOf(program: Program, ref: CallRef, { library, on }: Opera
   return imported ?? (library.traits?.namesAwsService && call.construct ? awsProduct(unit.callName(call)) : undefined);
 }
 
-/** Whether the call goes to a queue or a broker, also one behind a cloud's general SDK. */
+/** Whether the call goes to a queue or a broker, or to SQS behind its cloud's general SDK. SNS may send an SMS. */
 export function goesToQueue(program: Program, ref: CallRef, callee: OperationCallee): boolean {
   const { category } = callee.library;
-  return category === 'cloud' ? productOf(program, ref, callee, '')?.kind === 'broker' : category === 'queue' || category === 'broker';
+  return category === 'cloud' ? productOf(program, ref, callee, '')?.type === 'queue' : category === 'queue' || category === 'broker';
 }

@@ -15,7 +15,7 @@ import {
   START_OF_WORK,
   TIMESTAMP,
 } from '../../../link/heuristics/index.ts';
-import { isAwaited, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
+import { isAwaited, sameValue, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { ClockDecision } from '../../../link/program-facts.ts';
 import { DELETE_STATEMENT } from '../../../link/sql/index.ts';
 import { awaitedCall, variableNamesOf, type Program } from '../../../link/values/index.ts';
@@ -114,7 +114,10 @@ function hasLowerBound(program: Program, unit: FileUnit, condition: QueryConditi
   const query = queryCallsOf(program, unit, condition);
   const isOfSameQuery = (other: QueryCondition): boolean =>
     other.container === condition.container || queryCallsOf(program, unit, other).some((call) => query.includes(call));
-  return queryConditionsIn(program, unit).some((other) => other.isLowerBound && other.column === condition.column && isOfSameQuery(other));
+  // A window does not start at its end, so `>= startedAt` concerns other rows.
+  const isStart = ({ isLowerBound, column, value }: QueryCondition): boolean =>
+    isLowerBound && column === condition.column && !sameValue(unit, value, condition.value);
+  return queryConditionsIn(program, unit).some((other) => isStart(other) && isOfSameQuery(other));
 }
 
 /** Matches `const startedAt = new Date(); await importAll(); await rows.deleteMany({ where: { updatedAt: { lt: startedAt } } })`. */

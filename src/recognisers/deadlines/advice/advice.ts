@@ -39,7 +39,7 @@ import { readsBodyLater } from '../clients/late-body-reads.ts';
 import { expandAdopter, usesOfClient } from '../clients/uses.ts';
 import { isRemote } from '../model/callees.ts';
 import type { Advised } from '../model/hazard.ts';
-import { mayEscape, packageCallWith, runsNoTransaction } from './client-escapes.ts';
+import { mayEscape, packageCallWith, runsNoTransaction } from '../clients/client-escapes.ts';
 import { isStreamed } from './streamed-responses.ts';
 
 /** The catalog's advice, adjusted to what this call does and to the options it already has. */

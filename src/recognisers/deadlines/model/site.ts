@@ -26,7 +26,9 @@ export function describeLibraryCall(
 
 /** The first few calls, as related locations of a finding. */
 export function relatedCalls(calls: readonly CallRef[], message: string): readonly Related[] {
-  return calls.slice(0, MAX_RELATED_CALLS).map(({ unit, call }) => ({ location: locate(unit, call.span), message }));
+  return [...new Map(calls.map((ref) => [ref.call, ref])).values()]
+    .slice(0, MAX_RELATED_CALLS)
+    .map(({ unit, call }) => ({ location: locate(unit, call.span), message }));
 }
 
 export function filesOfCalls(calls: readonly CallRef[]): readonly string[] {

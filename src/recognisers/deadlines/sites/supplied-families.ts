@@ -5,7 +5,7 @@ import { spreadFrom, usesAt } from '../../../link/dataflow/index.ts';
 import { callsOnReceiver } from '../../../link/ir/index.ts';
 import { defineQuery } from '../../../link/query/index.ts';
 import { calleeOf, calleeText, type CallRef, type Program, type Ref } from '../../../link/values/index.ts';
-import { staysInFile } from '../advice/client-escapes.ts';
+import { staysInFile } from '../clients/client-escapes.ts';
 import { isRemote } from '../model/callees.ts';
 
 export function familyOf({ category, id }: LibraryFacts): string {

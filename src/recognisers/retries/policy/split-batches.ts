@@ -10,10 +10,15 @@ export const SMALLER_BATCH = 'each attempt sends a smaller part of the batch';
 export function splitsBatch({ unit, parameters }: Iteration, path: Path): boolean {
   const sizes = testsOf(path).flatMap(({ value }) => {
     const test = unit.value(value);
-    return test?.kind === 'binary' ? [test.left, test.right] : [];
+    return test?.kind === 'binary' ? [test.left, test.right].filter((side) => isSize(unit.value(side))) : [];
   });
   const isPart = (value: Value): boolean =>
     value.kind === 'binary' && value.operator === '/' && sizes.some((size) => sameValue(unit, size, value.left));
   const passed = [...parameters.values()].flatMap((next) => (next !== 'counter' && next.unit === unit ? next.id : []));
   return flowsFrom(unit, passed, { edges: [...EXPRESSION, 'element'], matches: isPart }).found;
+}
+
+/** A length, or a size that the recursion passes on. Another quotient, such as that of a header's milliseconds, splits nothing. */
+function isSize(value: Value | undefined): boolean {
+  return value?.kind === 'parameter' || (value?.kind === 'member' && (value.property === 'length' || value.property === 'size'));
 }

@@ -1,5 +1,7 @@
 /** Checks whether a cycle without a visible delay really retries immediately. If that is in doubt, its delay is unknown. */
-import { functionArguments, type FileUnit } from '../../../link/ir/index.ts';
+import { flowsFrom } from '../../../link/dataflow/index.ts';
+import { argumentId, argumentIds, EXPRESSION, functionArguments, guardsUpTo, isAwaited } from '../../../link/ir/index.ts';
+import type { FileUnit, Value, ValueId } from '../../../link/ir/index.ts';
 import type { RetryConstruct } from '../../../link/program-facts.ts';
 import type { Program } from '../../../link/values/index.ts';
 import { isFinishedBefore } from '../../../models/calls/index.ts';
@@ -14,6 +16,7 @@ import { reconnectsOnStatus } from './reconnects.ts';
 export function reasonToDoubtImmediacy(program: Program, retry: RecursiveRetry, attempts: RetryConstruct['attempts']): string | undefined {
   const { unit, cycle, retriedCalls } = retry;
   if (retriedCalls.some((call) => hasWait(program, { unit, id: call.result }))) return 'the retried call has its own delay';
+  if (hasFailureEvent(cycle) && waitsBeforeListening(program, unit, cycle)) return 'the next attempt may begin with a delay';
   if (retry.failurePaths.every((path) => splitsBatch(retry.iteration, path))) return SMALLER_BATCH;
   // The remaining doubts concern code that may not be a plain retry. A counter of attempts outweighs them.
   if (attempts.kind === 'finite' && attempts.by === 'count') return undefined;
@@ -36,6 +39,18 @@ function usesUnresolvedScheduler(unit: FileUnit, { chain, closing }: Cycle): boo
         trigger === 'call' && runner === undefined && call !== undefined && functionArguments(unit, call).includes(to),
     )
   );
+}
+
+/** `if (delay) await sleep(delay); socket.on('close', reopen)`. Constants rule it out: `if (isFirst) await sleep(…)`, and `reopen(false)`. */
+function waitsBeforeListening(program: Program, unit: FileUnit, { start, chain: [first], closing }: Cycle): boolean {
+  const isConstant = (id: ValueId | undefined): boolean => id === undefined || unit.value(id)?.kind === 'constant';
+  const isFixed = (value: Value): boolean => value.kind === 'parameter' && isConstant(argumentId(closing.call, value.index));
+  return unit.callsIn(start).some((call) => {
+    const isEarlier = first?.call !== undefined && isAwaited(call) && isFinishedBefore(call, first.call);
+    if (!isEarlier || !hasWait(program, { unit, id: call.result })) return false;
+    const inputs = [...argumentIds(call), ...guardsUpTo(unit, call, start).map(({ test }) => test)];
+    return !flowsFrom(unit, inputs, { edges: EXPRESSION, matches: isFixed }).found;
+  });
 }
 
 /** In `const link = await connect(); link.on('close', open)`, a failed `connect` throws before the listener is added. */

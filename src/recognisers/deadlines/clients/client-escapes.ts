@@ -9,6 +9,11 @@ import type { Abstract, CallRef, Program, Ref } from '../../../link/values/index
 
 /** `createAdapter(redis, redis.duplicate())`, whether the catalog has the package or not. */
 export function packageCallWith(program: Program, { unit, call }: CallRef): CallRef | undefined {
+  return otherPackageCallWith(program, { unit, call }) ?? clientsPassedTo(program, unit, 'uncaught').get(call);
+}
+
+/** `new RedisStore({ client })`: any such call, except into a package that is known to leave failed commands uncaught. */
+export function otherPackageCallWith(program: Program, { unit, call }: CallRef): CallRef | undefined {
   return clientsPassedTo(program, unit, 'unknown').get(call) ?? clientsPassedTo(program, unit, 'catalogued').get(call);
 }
 
@@ -40,7 +45,7 @@ const anyContainsBegin = defineQuery((program: Program, from: FileUnit): boolean
   key: programOrFile,
 });
 
-type PackageKind = 'catalogued' | 'unknown';
+type PackageKind = 'catalogued' | 'uncaught' | 'unknown';
 
 /** The creations of the clients in the arguments of every call into such a package, each with one such call. */
 const clientsPassedTo = defineQuery(
@@ -91,6 +96,7 @@ function packageKindOf(program: Program, { unit, call }: CallRef): PackageKind |
   const imported = kind === 'import' || kind === 'module' ? program.evaluate({ unit, id }).is : undefined;
   const [callee] = callees(program, { unit, call });
   if (imported === 'external' || callee?.is === 'external') return 'unknown';
+  if (callee?.is === 'operation' && 'uncaughtOn' in callee.operation) return 'uncaught';
   if (callee?.is === 'operation') return callee.operation.is === 'remote-call' ? undefined : 'catalogued';
   return imported === 'library' || imported === 'operation' ? 'catalogued' : undefined;
 }
