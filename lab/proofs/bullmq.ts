@@ -43,7 +43,7 @@ const runAlone = (...given: Parameters<typeof runJob>): Promise<void> => inTurn(
 
 export default proof<Library>({
   install: 'bullmq',
-  versions: ['6.9.0', '6.7.0'],
+  versions: ['6.9.14', '6.9.0', '6.7.0'],
   with: { ioredis: '5.11.1', pg: '8.23.1' },
   deadlines: {
     command: {

@@ -72,7 +72,7 @@ const hooked = (write: (Thing: Model) => PromiseLike<unknown>) =>
 
 export default proof<Library>({
   install: 'mongoose',
-  versions: ['9.12.1', '8.24.10'],
+  versions: ['9.15.2', '9.12.1', '8.24.10'],
   deadlines: {
     operation: {
       server: 'mongodb',

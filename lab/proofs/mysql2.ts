@@ -28,7 +28,7 @@ async function pooled({ lib, port, options, mute }: Call<Mysql, unknown>): Promi
 export default proof<Mysql>({
   install: 'mysql2',
   entry: 'mysql2/promise',
-  versions: ['3.24.6'],
+  versions: ['3.27.0', '3.24.6'],
   deadlines: {
     query: {
       server: 'mysql',

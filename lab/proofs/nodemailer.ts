@@ -6,7 +6,7 @@ interface Nodemailer {
 
 export default proof<Nodemailer>({
   install: 'nodemailer',
-  versions: ['10.6.0', '6.10.1'],
+  versions: ['11.4.4', '10.6.0', '6.10.1'],
   deadlines: {
     client: {
       server: 'tcp',

@@ -13,7 +13,7 @@ const create = ({ lib, url, options }: Given, request?: object): Promise<unknown
 
 export default proof<Library>({
   install: 'openai',
-  versions: ['7.79.0', '6.49.0', '4.104.0'],
+  versions: ['7.83.0', '7.79.0', '6.49.0', '4.104.0'],
   node: '>=22',
   deadlines: {
     client: {

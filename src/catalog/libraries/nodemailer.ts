@@ -4,7 +4,7 @@ export default library({
   packages: ['nodemailer'],
   category: 'mail',
   replyCodes: 'smtp',
-  checked: '10.6.0',
+  checked: '11.4.4',
   exports: { createTransport: 'createTransport', Transporter: 'Transporter' },
   kinds: {
     createTransport: {
