@@ -7,10 +7,21 @@ import { advisedNames, type Release } from './advised-names.ts';
 import { isExcused } from './excused-names.ts';
 import { missingNames } from './shipped-names.ts';
 
-/** The last release of each major version, up to the newest. */
-export function lastOfEachMajor(versions: readonly string[], newest: string): readonly string[] {
+export interface Published {
+  readonly newest: string;
+  readonly versions: readonly string[];
+  /** When each version was published, as an ISO date. */
+  readonly dates?: Readonly<Record<string, string>> | undefined;
+}
+
+/** Majors that ended before this day are not worth an entry of their own, and some can no longer be installed. */
+const OLDEST_CHECKED = '2018-01-01';
+
+/** The last release of each major version, up to the newest. ioredis 3, which ended in 2017, is left out; a newest version never is. */
+export function releasesToCheck({ newest, versions, dates }: Published): readonly string[] {
   const released = versions.filter((version) => satisfies(version, `<=${newest}`)).toSorted(compare);
-  return [...new Map(released.map((version) => [major(version), version])).values()];
+  const lastOfEachMajor = [...new Map(released.map((version) => [major(version), version])).values()];
+  return lastOfEachMajor.filter((version) => version === newest || (dates?.[version] ?? OLDEST_CHECKED) >= OLDEST_CHECKED);
 }
 
 /**

@@ -8,16 +8,22 @@ import type { Release } from './advised-names.ts';
 import { cataloguedPackages, compareWithPublished, type Sources } from './compare.ts';
 import { FOLLOWED } from './followed.ts';
 
+interface View {
+  readonly version: string;
+  readonly versions: string | readonly string[];
+  readonly time?: Readonly<Record<string, string>>;
+}
+
 const published: Sources['published'] = (name) => {
   // On Windows npm is a batch file, which needs a shell.
-  const { status, stdout, stderr, error } = spawnSync('npm', ['view', name, 'version', 'versions', '--json'], {
+  const { status, stdout, stderr, error } = spawnSync('npm', ['view', name, 'version', 'versions', 'time', '--json'], {
     encoding: 'utf8',
     timeout: 60_000,
     shell: process.platform === 'win32',
   });
   if (status !== 0) throw error ?? new Error(stderr.trim().split('\n', 1).join(''));
-  const [view] = [JSON.parse(stdout) as { readonly version: string; readonly versions: string | readonly string[] }].flat();
-  return { newest: view?.version ?? '', versions: [view?.versions ?? []].flat() };
+  const [view] = [JSON.parse(stdout) as View].flat();
+  return { newest: view?.version ?? '', versions: [view?.versions ?? []].flat(), dates: view?.time };
 };
 
 async function install({ name, version }: Release): Promise<string> {

@@ -4,7 +4,7 @@ import valid from 'semver/functions/valid.js';
 import type { LabResult } from '../../lab/harness/result.ts';
 import { versionGap, type CatalogIndex } from '../../src/link/index.ts';
 import type { Release } from './advised-names.ts';
-import { lastOfEachMajor, missingFromAdvice } from './check-advice.ts';
+import { missingFromAdvice, releasesToCheck, type Published } from './check-advice.ts';
 
 export interface Comparison {
   /** One for each thing that needs attention, and a summary. */
@@ -15,7 +15,7 @@ export interface Comparison {
 
 /** Each is asked only about catalogued packages, and may throw. */
 export interface Sources {
-  readonly published: (name: string) => { readonly newest: string; readonly versions: readonly string[] };
+  readonly published: (name: string) => Published;
   /** Without these two, only the newest version's number is compared. */
   readonly resultOf?: (entry: string) => LabResult | undefined;
   readonly install?: (release: Release) => Promise<string>;
@@ -35,13 +35,14 @@ export async function compareWithPublished(catalog: CatalogIndex, names: readonl
   for (const name of names) {
     try {
       if (!catalog.knowsPackage(name) || !/^(?:@[\w.-]+\/)?\w[\w.-]*$/.test(name)) throw new Error('not an npm package of the catalog');
-      const { newest, versions } = published(name);
+      const releases = published(name);
+      const { newest } = releases;
       if (valid(newest) === null) throw new Error('npm gave no version');
       behind.push(
         ...gapOf(catalog, { name, version: newest }),
         ...(resultOf ? oldProofs(catalog, { name, version: newest }, resultOf) : []),
       );
-      for (const version of lastOfEachMajor(versions, newest)) {
+      for (const version of releasesToCheck(releases)) {
         const missing = install && (await missingFromAdvice(catalog, { name, version }, install));
         if (missing === undefined) continue;
         majors += 1;

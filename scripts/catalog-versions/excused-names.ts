@@ -12,6 +12,14 @@ const EXCUSED: Readonly<Record<string, readonly (readonly [versions: string, ...
   octokit: [['*', 'retries', 'retryCount']],
   // An option of the package `request`, which its user installs.
   'retry-request': [['<7', 'timeout']],
+  // An option of pg, which is advised for the driver adapter.
+  prisma: [['*', 'statement_timeout']],
+  bullmq: [
+    // Version 6 passes it to ioredis as before, but leaves the installation of ioredis to its user.
+    ['>=6', 'commandTimeout'],
+    // Options of pg, which are advised only for the PostgreSQL backend.
+    ['*', 'statement_timeout', 'query_timeout', 'connectionTimeoutMillis'],
+  ],
   // The advice is for `fetch` and `RetryAgent`, which these versions do not have.
   undici: [
     ['<1', 'signal'],

@@ -96,10 +96,10 @@ describe('the check of the advice against each major version', () => {
   });
 
   /** `sources` has the module of each release. */
-  async function check(facts: Partial<LibraryFacts>, sources: Record<string, string>) {
+  async function check(facts: Partial<LibraryFacts>, sources: Record<string, string>, dates?: Record<string, string>) {
     const versions = Object.keys(sources);
     const { lines } = await compareWithPublished(createCatalogIndex([{ ...entry('open', ['open'], '9.0.0'), ...facts }]), ['open'], {
-      published: () => ({ newest: versions.at(-1) ?? '', versions: [...versions, '10.0.0-rc.1'] }),
+      published: () => ({ newest: versions.at(-1) ?? '', versions: [...versions, '10.0.0-rc.1'], dates }),
       install: ({ version }) =>
         Promise.resolve(
           scratch({
@@ -119,6 +119,21 @@ describe('the check of the advice against each major version', () => {
       'advice: open 1.1.0 lacks limit',
       'Compared 1 of 1 packages, and the advice for 2 of their major versions: 1 behind.',
     ]);
+  });
+
+  it('leaves out a major that ended before 2018, but not one that ended later or has no date', async () => {
+    const sources = { '1.0.0': WITHOUT, '2.0.0': WITHOUT, '2.1.0': WITHOUT, '3.0.0': WITHOUT, '4.0.0': WITH };
+    const dates = { '1.0.0': '2017-12-31T23:59:59.000Z', '2.0.0': '2017-12-31T23:59:59.000Z', '2.1.0': '2018-01-01T00:00:00.000Z' };
+    expect(await check(advising('set `limit: 5`'), sources, dates)).toEqual([
+      'advice: open 2.1.0 lacks limit',
+      'advice: open 3.0.0 lacks limit',
+      'Compared 1 of 1 packages, and the advice for 3 of their major versions: 2 behind.',
+    ]);
+  });
+
+  it('checks the newest version, however old it is', async () => {
+    const lines = await check(advising('set `limit: 5`'), { '1.0.0': WITHOUT }, { '1.0.0': '2014-01-01T00:00:00.000Z' });
+    expect(lines.slice(0, -1)).toEqual(['advice: open 1.0.0 lacks limit']);
   });
 
   it('lists a missing member of an export, although another export has its name', async () => {
