@@ -32,21 +32,20 @@ it('the README links to each task page and the index, and the index to every pag
   expect(indexed).toEqual(expect.arrayContaining(written));
 });
 
-it('gives each release in the changelog a date and the same headings, in order', () => {
-  const order = ['To upgrade', 'Found now', 'No longer reported', 'Changed'];
+it('gives the last two releases in the changelog a date and the same headings, in order', () => {
+  const order = ['What you gain', 'To upgrade', 'What else you will notice'];
   const releases: { title: string; headings: string[] }[] = [];
   for (const token of tokensOf(path.join(root, 'CHANGELOG.md'))) {
     if (token.type !== 'heading') continue;
     if (token.depth === 2) releases.push({ title: token.text, headings: [] });
     else releases.at(-1)?.headings.push(token.text);
   }
-  expect(releases[0].headings).toEqual(order);
+  expect(releases).toHaveLength(2);
   for (const { title, headings } of releases) {
     // Only the newest entry may be waiting for its release.
     const dated = title === releases[0].title ? title.replace('unreleased', '0000-00-00') : title;
     expect(dated).toMatch(/^\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)$/);
-    // An older release leaves out the headings that it has nothing for.
-    expect(headings, title).toEqual(order.filter((heading) => heading === order[0] || headings.includes(heading)));
+    expect(headings, title).toEqual(order);
   }
 });
 
