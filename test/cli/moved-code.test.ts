@@ -210,3 +210,26 @@ export async function ${name}() { return await ${call}; }`,
     expect(await reported(root)).toEqual([]);
   });
 });
+
+// The rule on certificates has no site that passes, so only the calls of the old function show what was lost.
+describe.each(['get', 'download'])('a new helper `%s` that checks no certificate', (helper) => {
+  const IMPORTS = "import https from 'node:https'; import axios from 'axios';\n";
+  const UNCHECKED = '{ timeout: 900, httpsAgent: new https.Agent({ rejectUnauthorized: false }) }';
+  const loading = (call: string) => `export const load = () => ${call};\n`;
+  const through = (peer: string) => `import { ${helper} } from './helper';\n${loading(`${helper}('https://${peer}.example')`)}`;
+
+  it.each([
+    ['is old if it serves only the faulty call', {}, 0],
+    ['is new if it takes in a call that checked them', { 'bank.ts': through('bank') }, 1],
+  ])('%s', async (_name, more, code) => {
+    const root = commitAll(
+      scratch({
+        'legacy.ts': IMPORTS + loading(`axios.get('https://legacy.example', ${UNCHECKED})`),
+        'bank.ts': IMPORTS + loading("axios.get('https://bank.example', { timeout: 900 })"),
+      }),
+    );
+    const added = `${IMPORTS}export function ${helper}(url) {\n  return axios.get(url, ${UNCHECKED});\n}\n`;
+    for (const [file, text] of Object.entries({ 'helper.ts': added, 'legacy.ts': through('legacy'), ...more })) write(root, file, text);
+    expect(await fallacies(root, 'check', ...SINCE)).toMatchObject({ code });
+  });
+});

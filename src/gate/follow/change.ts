@@ -4,11 +4,12 @@ import { groupBy } from '../../base/group-by.ts';
 import { oncePerObject, remembering } from '../../base/memoise-by-key.ts';
 import type { CallEvent, SourceFile } from '../../extract/file-facts.ts';
 import type { Location } from '../../link/index.ts';
-import type { FileAt, Reported } from '../describe/finding-calls.ts';
+import { scopeAt, type FileAt, type Reported } from '../describe/finding-calls.ts';
 import { declarationAt } from '../describe/fingerprint.ts';
 import { referenceName } from '../describe/sends.ts';
 import { scopeNamed } from '../describe/trait-hash.ts';
 import { destinationOf } from './departures.ts';
+import type { Lost } from './extracted-functions.ts';
 import { areSimilar, hunksBetween, isChanged, placesAt, type Hunks } from './hunks.ts';
 import type { Reference } from './references.ts';
 import type { Claim, Use } from './uses.ts';
@@ -73,18 +74,23 @@ export class Change {
 
   /**
    * Whether the way to a finding is new code, and takes the place of no call that passed. The change must have lost no site that did.
-   * The first old function on the way must still make its earlier calls, unless they led to one of the `faulty` scopes or have moved along.
+   * The first old function on the way must still make its earlier calls, unless they led to a function that `lost` its finding, or have moved along.
    */
-  addsWay({ calls, isCut }: Claim<unknown>, { rule, location }: Reported, file: SourceFile, faulty: readonly string[]): boolean {
+  addsWay({ calls, isCut }: Claim<unknown>, { rule, location }: Reported, file: SourceFile, lost: readonly Lost[]): boolean {
     if (this.#losesPassing(rule)) return false;
     const around = (one: Reference): string => declarationAt(one.file.facts, one.call.span[0]);
     const inOld = calls.find((one) => around(one) === '' || !this.#isNew(one.path, around(one)));
     if (inOld === undefined) return !isCut;
-    const before = this.#fileBefore(this.#formerPath(inOld.path));
+    const from = this.#formerPath(inOld.path);
+    const before = this.#fileBefore(from);
     if (before === undefined) return false;
-    const moved = calledIn(file, declarationAt(file.facts, location.start.offset));
-    const now = groupBy([...calledIn(inOld.file, around(inOld)), ...moved], (name) => name);
-    const earlier = groupBy(calledIn(before, around(inOld)), (name) => name);
+    // A new `get(url)` does not stand for an earlier `axios.get(url)`, and only a faulty function has given calls to the finding's.
+    const ofWay = calleeTextOf(inOld.file, inOld.call);
+    const isFaulty = lost.some(({ path, traits }) => path === from && traits.scope === scopeAt(inOld.file, inOld.call.span[0]));
+    const faulty = lost.map(({ traits }) => traits.scope);
+    const moved = isFaulty ? calledIn(file, declarationAt(file.facts, location.start.offset)) : [];
+    const now = groupBy([...calledIn(inOld.file, around(inOld), ofWay), ...moved], (name) => name);
+    const earlier = groupBy(calledIn(before, around(inOld), ofWay), (name) => name);
     return [...earlier].every(([name, { length }]) => faulty.includes(scopeNamed(name)) || length <= (now.get(name)?.length ?? 0));
   }
 
@@ -193,10 +199,14 @@ interface Successor {
   readonly hunks: Hunks | undefined;
 }
 
-/** The name of what each call within a declaration calls. */
-function calledIn(file: SourceFile, declaration: string): readonly string[] {
+/** The name of what each call within a declaration calls, unless it is spelled as `except`. */
+function calledIn(file: SourceFile, declaration: string, except?: string): readonly string[] {
   const own = file.facts.calls.filter(({ span }) => declarationAt(file.facts, span[0]) === declaration);
-  return own.map(({ callee }) => referenceName(file, callee) ?? '?');
+  return own.filter((call) => calleeTextOf(file, call) !== except).map(({ callee }) => referenceName(file, callee) ?? '?');
+}
+
+function calleeTextOf({ text }: SourceFile, { calleeSpan }: CallEvent): string {
+  return text.slice(...calleeSpan);
 }
 
 function lineOf(file: SourceFile, { span }: CallEvent): number {
