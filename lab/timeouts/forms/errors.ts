@@ -39,7 +39,7 @@ export const errorForms: Forms = {
     {
       trials: ['coldStart'],
       follow: mend(
-        /(?:caches|stores|keeps) th\w+ promise|promise is stored/,
+        /later calls do not reuse the failure/,
         'reply.json())',
         '$&.catch((error) => { settings = undefined; throw error; })',
       ),

@@ -99,7 +99,7 @@ export const httpForms: Forms = {
     }`,
       byMethod((method) => `return await send(id, '${method}');`),
     ],
-    { costs: { write: /write that is cut off may still complete/ } },
+    { costs: { write: /be sent again by the retry/ } },
   ),
   axios: form(
     'http',
