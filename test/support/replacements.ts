@@ -215,8 +215,8 @@ const SAFE = `export const safe = (to, body) => fetch(to, { method: 'PUT', body,
 /** Where a sound call is before and after it is merged into that helper. Each extends the files of the helper. */
 const SOUND_CALLS: Record<string, Record<'before' | 'after', (names: Names, files: Files, home?: string) => Files>> = {
   'the same file': {
-    before: (names, files) => ({ ...files, 'a.js': files['a.js'] + sound(names) }),
-    after: (names, files) => ({ ...files, 'a.js': files['a.js'] + rerouted(names) }),
+    before: (names, files) => ({ ...files, 'a.js': (files['a.js'] ?? '') + sound(names) }),
+    after: (names, files) => ({ ...files, 'a.js': (files['a.js'] ?? '') + rerouted(names) }),
   },
   'another file': {
     before: (names, files) => ({ ...files, 'c.js': sound(names) }),

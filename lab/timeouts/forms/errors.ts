@@ -38,11 +38,7 @@ export const errorForms: Forms = {
     ],
     {
       trials: ['coldStart'],
-      follow: mend(
-        /later calls do not reuse the failure/,
-        'reply.json())',
-        '$&.catch((error) => { settings = undefined; throw error; })',
-      ),
+      follow: mend(/later calls do not reuse the failure/, 'reply.json())', '$&.catch((error) => { settings = undefined; throw error; })'),
     },
   ),
   'fetch-selective-catch': form(

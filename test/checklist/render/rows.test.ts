@@ -222,8 +222,8 @@ it('lists the places that concern money first', async () => {
   const root = service(`const pool = new (require('pg').Pool)({ connectionTimeoutMillis: 900, query_timeout: 900 });
     ${route('likes', `${writes('likes')} ${writes('feeds')}`)}
     ${route('orders', `${writes('orders')} await require('stripe')(process.env.KEY).charges.create({ amount: 1 }, { idempotencyKey: req.body.id })`)}`);
-  const question = (await json(root)).pageQuestions.find((one) => one.places?.some(({ kind }) => kind === 'separate-writes'));
-  expect(question?.places?.map(({ at }) => at.line)).toEqual([5, 4]);
+  const question = (await json(root)).pageQuestions.find((one) => one.places.some(({ kind }) => kind === 'separate-writes'));
+  expect(question?.places.map(({ at }) => at.line)).toEqual([5, 4]);
 });
 
 it('states what needs no tracing, when no route was traced', async () => {
