@@ -34,7 +34,7 @@ const APPENDED_VALUE = new RegExp(
 const PARAMS = /\bparams['"]?\s{0,8}[:=]\s{0,80}(?:new URLSearchParams\()?(?=\{)/g;
 /** A comment, a quoted key, a brace, or a literal with the key before it. */
 const PART_OF_PARAMS = new RegExp(
-  String.raw`// .{0,200}|/\*[^*]{0,400}\*/|(?<=[{,]\s{0,80})['"][^'"\n]{1,80}['"](?=:)|(?<brace>[{}])|(?:\b(?<name>\w{1,80}): ?)?(?:${TEXT}|(?<=: ?)(?<secret>\d{6,40})\b)`,
+  String.raw`// .{0,200}|/\*[^*]{0,400}\*/|(?<=[{,]\s{0,80})['"][^'"\n]{1,80}['"](?=:)|(?<brace>[{}])|(?:\b(?<name>\w{1,80}): ?)?(?:${TEXT}|(?<=: ?)(?<digits>\d{6,40})\b)`,
   'dg',
 );
 
@@ -47,10 +47,10 @@ const FALLBACK = /(?<=\$\{(?:\w{1,80}:(?:[-=]|(?![-=]))|[A-Z\d_]{1,80}-))[^${}]+
 
 export function secretsInUrls(text: string): readonly Range[] {
   const values = [...text.matchAll(QUERY_VALUE), ...text.matchAll(APPENDED_VALUE), ...literalsUnderParams(text)].filter(
-    ({ groups: { name = '', secret = '' } = {} }) => !isOption(name, secret),
+    ({ groups }) => !isOption(groups?.name ?? '', groups?.secret ?? groups?.digits ?? ''),
   );
   return [...text.matchAll(USER), ...values].flatMap(({ indices, groups }) =>
-    literalParts(groups?.secret ?? '', indices?.groups?.secret?.[0] ?? 0),
+    literalParts(groups?.secret ?? groups?.digits ?? '', (indices?.groups?.secret ?? indices?.groups?.digits)?.[0] ?? 0),
   );
 }
 
