@@ -16,6 +16,8 @@ export interface Judged {
   /** Those that break, each cause once. */
   readonly findings: readonly Judgement[];
   readonly hotspots: readonly Hotspot[];
+  /** The findings when the rules judge the same sites with further options. */
+  readonly findingsWith: (options: object) => readonly Judgement[];
 }
 
 /** Runs the engine over a case in a directory of its own, and lets the rules that it speaks of judge. */
@@ -25,10 +27,12 @@ export async function runCase(fixture: Pick<Case, 'rule' | 'files' | 'marks' | '
     const { sites, warnings, hotspots = [] } = await analyse({ root, contexts: EVERY_CONTEXT, ...asked });
     if (warnings.length > 0) throw new Error(warnings.map(({ path: of, message }) => `${of}: ${message}`).join('\n'));
     const chosen = rules.filter(({ id }) => rulesOf(fixture).includes(id));
-    const judgements = chosen.flatMap((rule) =>
-      sites.flatMap((some) => rule.judgeSites(some, rule.id === fixture.rule ? (fixture.options ?? {}) : {})),
-    );
-    return { judgements, findings: oneForEachCause(judgements), hotspots };
+    const judgeWith = (options: object) =>
+      chosen.flatMap((rule) =>
+        sites.flatMap((some) => rule.judgeSites(some, { ...(rule.id === fixture.rule && fixture.options), ...options })),
+      );
+    const judgements = judgeWith({});
+    return { judgements, findings: oneForEachCause(judgements), hotspots, findingsWith: (options) => oneForEachCause(judgeWith(options)) };
   });
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { catalog, isFollowedAtCalls, type Advice } from '../../../src/catalog/index.ts';
+import { catalog, clauseOf, type Advice } from '../../../src/catalog/index.ts';
 import { findingsOf, runCase } from '../../support/run-case.ts';
 
 async function reported(code: string) {
@@ -76,7 +76,7 @@ it("recognises all advice for a client that names only a race or its calls' opti
           );
           return fix.includes('Promise.race') || (named.length > 0 && named.every(({ at }) => at === 'call'));
         };
-        return [facts, ...(facts.variants ?? [])].filter((advice) => needsCalls(advice) && !isFollowedAtCalls(advice.fix));
+        return [facts, ...(facts.variants ?? [])].filter((advice) => needsCalls(advice) && !clauseOf(advice).isPerCall);
       })
       .map(({ fix }) => `${id}: ${fix}`);
   });
