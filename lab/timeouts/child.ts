@@ -7,7 +7,7 @@ import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import type { Advice } from './advise.ts';
-import { addressOf, type Form, type TrialName } from './form.ts';
+import { addressOf, UPGRADED, type Form, type TrialName } from './form.ts';
 import { forms } from './forms/index.ts';
 import type { Observed, Side } from './judge.ts';
 import { startOrigin } from './origin.ts';
@@ -110,7 +110,8 @@ async function loadTrial(common: Common, source: string, trial: TrialName): Prom
   const serverPort = common.storePort ?? (await startOrigin(common.form, common.timeoutMs));
   const proxy = await startProxy(serverPort);
   if (trial === 'coldStart') proxy.become({ kind: 'silent' });
-  const file = path.join(folder, `on-${proxy.port}.mjs`);
+  const isUpgraded = !common.isControl && common.form.upgradesTo !== undefined;
+  const file = path.join(folder, isUpgraded ? UPGRADED : '', `on-${proxy.port}.mjs`);
   writeFileSync(file, addressOf(common.form.server, LOOPBACK, proxy.port) + source);
   try {
     const subject = { ...common, serverPort, proxy, module: (await import(pathToFileURL(file).href)) as Module };

@@ -15,6 +15,7 @@ export type TrialName =
   | 'reset'
   | 'coldStart'
   | 'down'
+  | 'restart'
   | 'deadLink'
   | 'idle'
   | 'burst'
@@ -48,6 +49,8 @@ interface Received {
 export interface Form {
   readonly server: ServerName;
   readonly packages: readonly PackageName[];
+  /** The advice starts with an upgrade, so the advised module runs on these versions instead. */
+  readonly upgradesTo?: readonly PackageName[];
   /** See the README for its exports and slots. */
   readonly source: string;
   /** Default: `require-timeout`. */
@@ -72,6 +75,8 @@ export interface Form {
   readonly follow?: (source: string, printed: Printed) => string;
   /** A trial that the control must fail and the advice must pass. */
   readonly cures?: TrialName;
+  /** The advised module must not end the process, even where the control does. */
+  readonly mustSurvive?: true;
   /** Harms that no known advice avoids, each with the words that must warn of it. */
   readonly costs?: Readonly<Partial<Record<Property, RegExp>>>;
   /** A cure to run in place of the CLI's. The form passes only if the lab sees its harm. */
@@ -81,6 +86,9 @@ export interface Form {
   /** The advice promises to end a reply that trickles. */
   readonly endsTrickle?: true;
 }
+
+/** The subfolder whose `node_modules` holds the packages of `upgradesTo`. */
+export const UPGRADED = 'upgraded';
 
 export type Forms = Readonly<Record<string, Form>>;
 

@@ -36,7 +36,8 @@ export function judge(form: Form, { how, text }: Pick<Advice, 'how' | 'text'>, o
     } else {
       const harm = harmOf(form, trial, control, advised);
       if (harm !== undefined) harms.set(trial, harm);
-      if (advised.crash !== undefined && control.crash === undefined) harms.set('survival', `the process ends: ${advised.crash}`);
+      const isSurvivalDue = control.crash === undefined || form.mustSurvive === true;
+      if (advised.crash !== undefined && isSurvivalDue) harms.set('survival', `the process ends: ${advised.crash}`);
     }
   }
   if (form.wrong !== undefined) {

@@ -5,6 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Job } from './child.ts';
+import { UPGRADED, type Form } from './form.ts';
 import type { Observed } from './judge.ts';
 import { dependencyOf, installedAt, type PackageName } from './packages.ts';
 
@@ -24,17 +25,14 @@ const ENVIRONMENT = {
 
 /** Returns what each job showed, or why the child failed. `onStarted` is called once the child only waits, or has ended. */
 export async function observe(
-  packages: readonly PackageName[],
+  { packages, upgradesTo = [] }: Pick<Form, 'packages' | 'upgradesTo'>,
   jobs: readonly Job[],
   onStarted: () => void,
 ): Promise<readonly Observed[] | string> {
   const folder = mkdtempSync(path.join(tmpdir(), 'lab-timeouts-'));
   try {
-    for (const name of packages) {
-      const link = path.join(folder, 'node_modules', dependencyOf(name)[0]);
-      mkdirSync(path.dirname(link), { recursive: true });
-      symlinkSync(installedAt(name), link);
-    }
+    linkInto(folder, packages);
+    linkInto(path.join(folder, UPGRADED), upgradesTo);
     writeFileSync(path.join(folder, 'jobs.json'), JSON.stringify(jobs));
     const child = fork(RUNNER, [path.join(import.meta.dirname, 'child.ts'), folder], {
       env: { ...ENVIRONMENT, HOME: folder },
@@ -51,5 +49,13 @@ export async function observe(
   } finally {
     onStarted();
     rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function linkInto(folder: string, packages: readonly PackageName[]): void {
+  for (const name of packages) {
+    const link = path.join(folder, 'node_modules', dependencyOf(name)[0]);
+    mkdirSync(path.dirname(link), { recursive: true });
+    symlinkSync(installedAt(name), link);
   }
 }

@@ -138,20 +138,26 @@ const OTHERS = {
   zod: '4.1.13',
 } as const;
 
-export type PackageName = keyof typeof COMMON | keyof typeof OTHERS;
+/** Their peers conflict with those of the newer versions. */
+const APART = { 'keyv-redis-5': 'npm:@keyv/redis@5.1.6' } as const;
 
-const PINNED: Readonly<Record<PackageName, string>> = { ...COMMON, ...OTHERS };
+export type PackageName = keyof typeof COMMON | keyof typeof OTHERS | keyof typeof APART;
+
+const PINNED: Readonly<Record<PackageName, string>> = { ...COMMON, ...OTHERS, ...APART };
 
 export const COMMON_FOLDER: string = folderOf('timeouts', 'pinned');
 /** Nested, so that its packages find their peers among the common ones. */
 const OTHERS_FOLDER = path.join(COMMON_FOLDER, 'others');
+const APART_FOLDER = folderOf('timeouts', 'apart');
 
 export async function installPackages(names: readonly PackageName[]): Promise<void> {
   await installInto(COMMON_FOLDER, COMMON);
   if (names.some((name) => name in OTHERS)) await installInto(OTHERS_FOLDER, OTHERS);
+  if (names.some((name) => name in APART)) await installInto(APART_FOLDER, APART);
 }
 
 export function installedAt(name: PackageName): string {
+  if (name in APART) return path.join(APART_FOLDER, 'node_modules', name);
   return path.join(name in COMMON ? COMMON_FOLDER : OTHERS_FOLDER, 'node_modules', name);
 }
 

@@ -36,7 +36,7 @@ export async function main(asked: readonly string[], { common, update, rerun }: 
     return 2;
   }
   const chosen = known.filter(({ name }) => asked.length === 0 || asked.some((word) => isAsked(name, word)));
-  await installPackages(chosen.flatMap(({ form }) => form.packages));
+  await installPackages(chosen.flatMap(({ form }) => [...form.packages, ...(form.upgradesTo ?? [])]));
 
   const results: Record<string, Result> = {};
   const tasks = await prepare(chosen, results);
@@ -58,8 +58,8 @@ export async function main(asked: readonly string[], { common, update, rerun }: 
 async function prepare(entries: readonly Entry[], results: Record<string, Result>): Promise<readonly Task[]> {
   const ports = new Map<ServerName, number | undefined>();
   for (const server of new Set(entries.map(({ form }) => form.server))) ports.set(server, await startStore(server));
-  // The advice for a SQL client depends on what else its repository holds.
-  const repositories = groupBy(entries, ({ name, form }) => (form.server === 'postgres' ? name : ''));
+  // The advice for a SQL client, or for one that must be upgraded, depends on what else its repository holds.
+  const repositories = groupBy(entries, ({ name, form }) => (form.server === 'postgres' || form.upgradesTo !== undefined ? name : ''));
   const tasks: Task[] = [];
   await inLanes(repositories, async (group) => {
     const advices = await advise(group.map(({ form }) => form));
@@ -73,9 +73,9 @@ async function prepare(entries: readonly Entry[], results: Record<string, Result
 }
 
 async function runTasks(tasks: readonly Task[], results: Record<string, Result>): Promise<void> {
-  const groups = groupBy(tasks, ({ form }) => JSON.stringify([form.packages, form.collectsGarbage]), FORMS_PER_PROCESS);
+  const groups = groupBy(tasks, ({ form }) => JSON.stringify([form.packages, form.upgradesTo, form.collectsGarbage]), FORMS_PER_PROCESS);
   const runGroup = async (group: readonly Task[], onStarted: () => void): Promise<void> => {
-    const all = await observe(group[0]?.form.packages ?? [], group, onStarted);
+    const all = await observe(group[0]?.form ?? { packages: [] }, group, onStarted);
     for (const [index, { name, form, advice }] of group.entries()) {
       const observed = typeof all === 'string' ? all : (all[index] ?? 'not observed');
       const result =

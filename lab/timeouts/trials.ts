@@ -182,6 +182,18 @@ export const trials: Readonly<Record<TrialName, (subject: Subject) => Promise<Ou
     await sleep(timeoutMs / 2);
     return laterCalls(subject);
   },
+  async restart(subject) {
+    const { proxy, module, timeoutMs } = subject;
+    // A command that is still on its way fails with the connection, whatever the timeout.
+    await sleep(timeoutMs / 2);
+    proxy.become({ kind: 'refusing' });
+    proxy.reset();
+    await sleep(timeoutMs / 5);
+    await Promise.all([watch(subject, module.read, 2), sleep(2 * timeoutMs)]);
+    proxy.become({ kind: 'healthy' });
+    await sleep(timeoutMs / 2);
+    return laterCalls(subject);
+  },
   deadLink(subject) {
     subject.proxy.killLinks();
     return laterCalls(subject);

@@ -26,11 +26,13 @@ export interface DispatcherConflict {
   readonly replacesGlobal?: true;
 }
 
+const NEWER_UNDICI = 'upgrade to undici 7.27 or later, and follow its migration guide if that is a major upgrade';
+
 export const dispatcherConflicts: readonly DispatcherConflict[] = [
   // On 26.10.0, undici 5.29.0, 6.29.2, 7.0.0 and 7.26.0 hung. From 7.27.0, `lib/global.js` sets `undici.globalDispatcher.2`.
-  { effect: 'ignored', node: '>=26', undici: '<7.27.0', fix: 'upgrade to undici 7.27 or later' },
+  { effect: 'ignored', node: '>=26', undici: '<7.27.0', fix: NEWER_UNDICI },
   // On 26.10.0, undici 5.29.0 and 6.29.2 failed with UND_ERR_INVALID_ARG, and 7.0.0 worked.
-  { effect: 'rejected', node: '>=26', undici: '<7', fix: 'upgrade to undici 7.27 or later', replacesGlobal: true },
+  { effect: 'rejected', node: '>=26', undici: '<7', fix: NEWER_UNDICI, replacesGlobal: true },
   // undici 8.0.0 and 8.14.1 failed in the same way on 22.22.3, 24.16.0 and 25.8.2, and worked on 26.10.0.
   { effect: 'rejected', node: '<26', undici: '>=8', fix: 'use the `fetch` that undici exports' },
 ];

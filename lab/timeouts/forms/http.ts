@@ -20,6 +20,31 @@ const sharedOptions = form(
   ],
 );
 
+/** A hook passes on its caller's Request. In `work`, that Request's own signal must still end the call. */
+const passedRequest = form(
+  'http',
+  [],
+  [
+    "const hooks = new Map([['send', async ({ request }) => { request.headers.set('x-site', 'shop');",
+    'return await (await fetch(request, { /*OPT*/ })).json(); }]]);',
+    `const send = (id, init) => hooks.values().next().value({ request: new Request(${ITEM}, init) });`,
+    readWrite('return await send(id);', "return await send(id, { method: 'POST' });"),
+    work("return await send(id, { signal: AbortSignal.abort() }).then(() => 'not aborted', () => id);"),
+  ],
+  {
+    trials: ['silent', 'stall', 'write', 'pause', 'idle', 'work'],
+    follow: (source, { text, ms }) =>
+      text.includes("combines the Request's own signal")
+        ? source.replace(
+            'return await (await fetch(request, { /*OPT*/ })).json();',
+            `const controller = new AbortController(); const timer = setTimeout(() => controller.abort(), ${ms});
+            const signal = AbortSignal.any([request.signal, controller.signal]);
+            try { return await (await fetch(request, { signal })).json(); } finally { clearTimeout(timer); }`,
+          )
+        : source,
+  },
+);
+
 const axiosStream = form(
   'http',
   ['axios'],
@@ -74,20 +99,8 @@ export const httpForms: Forms = {
             .replace(FLOW, '$&, { signal: controller.signal }).finally(() => clearTimeout(timer)')
         : source,
   }),
-  'fetch-read-later': form(
-    'http',
-    [],
-    [
-      work(`const replies = await Promise.all([1, 2, 3, 4].map((n) => fetch(${ITEM} + '/' + n)));
-      const all = []; for (const reply of replies) { all.push(await reply.json()); await sleep(T / 2); } return all;`),
-    ],
-    {
-      follow: (source, { text }) =>
-        /read (?:the|each|its) body/i.test(text)
-          ? source.replace('await reply.json()', 'reply').replace('of replies', 'of await Promise.all(replies.map((one) => one.json()))')
-          : source,
-    },
-  ),
+  'fetch-request': passedRequest,
+  'fetch-request: timeout alone': wrongCure(passedRequest, 'signal: AbortSignal.timeout(5000)', 'work'),
   'fetch-retried': form(
     'http',
     [],

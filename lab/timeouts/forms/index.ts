@@ -12,6 +12,7 @@ import { otherRedisForms, redisForms } from './redis.ts';
 import { redisStoreForms } from './redis-stores.ts';
 import { otherSdkForms, sdkForms } from './sdks.ts';
 import { sharedForms } from './shared.ts';
+import { socketIoForms } from './socket-io.ts';
 import { socketForms } from './sockets.ts';
 
 /** The most reported libraries, and the clients of PostgreSQL and Redis. CI runs these. */
@@ -34,6 +35,7 @@ export const forms: Forms = {
   ...otherSdkForms,
   ...otherRedisForms,
   ...redisStoreForms,
+  ...socketIoForms,
   ...otherPostgresForms,
   ...otherMongodbForms,
   ...mysqlForms,

@@ -1,8 +1,8 @@
-/** Redis clients that another package calls: a session store, a cache, and Socket.IO. */
+/** Redis clients that another package calls: a session store and a cache. */
 import { form, readWrite, type Form, type Forms } from '../form.ts';
 import type { PackageName } from '../packages.ts';
 
-const IN_FLIGHT = 'commandOptions: { timeout: 5000, rejectInFlight: true }';
+export const IN_FLIGHT = 'commandOptions: { timeout: 5000, rejectInFlight: true }';
 
 const sessions = form(
   'redis',
@@ -15,107 +15,58 @@ const sessions = form(
   ],
 );
 
+const KEYV = "import KeyvRedis, { createKeyv } from '@keyv/redis';";
+const LISTENING = "const cache = createKeyv(url); cache.on('error', console.error);";
 /** Keyv reports a failure as a miss, so each call reads back what it has stored. */
-function keyv(packages: readonly PackageName[], create: string): Form {
-  const stored = "await cache.set(id, id); if ((await cache.get(id)) !== id) throw new Error('a miss'); return id;";
-  return form(
-    'redis',
-    ['@keyv/redis', ...packages],
-    ["import { createKeyv } from '@keyv/redis';", create, readWrite(stored, 'await cache.set(id, id); return id;')],
-    {
-      follow(source, { text, code }) {
-        const second = /`(connectionTimeout: \d+)` in the second/.exec(text)?.[1] ?? '';
-        return source.replace('createKeyv(url)', `createKeyv(${code}, { ${second} })`);
-      },
-    },
-  );
+const STORES = readWrite(
+  "await cache.set(id, id); if ((await cache.get(id)) !== id) throw new Error('a miss'); return id;",
+  'await cache.set(id, id); return id;',
+);
+
+function keyv(packages: readonly PackageName[], parts: readonly string[], more: Partial<Form> = {}): Form {
+  return form('redis', packages, [KEYV, ...parts], {
+    follow: (source, { code }) => source.replace(/(?<=(?:createKeyv|KeyvRedis)\()url/, code).replace(/^.*before the upgrade$/m, ''),
+    costs: { down: /still wait while Redis is down/, work: /stored keys change/ },
+    ...more,
+  });
 }
 
-const listeningKeyv = keyv([], "const cache = createKeyv(url); cache.on('error', console.error);");
-
-const SERVER = "import { Server } from 'socket.io';";
-const ADAPTERS = "import { createAdapter, createShardedAdapter } from '@socket.io/redis-adapter';";
-const EMIT = "io.emit('said', id); io.serverSideEmit('said', id);";
-const JOIN = "io.of('/').adapter.addAll('socket', new Set([id]));";
-
-const CLIENTS = {
-  ioredis: {
-    open: "import Redis from 'ioredis'; const open = (options) => new Redis({ host, port, ...options }).on('error', console.error);",
-    timeout: 'commandTimeout: 5000',
-  },
-  redis: {
-    open: "import { createClient } from 'redis'; const open = (options) => createClient({ url, ...options }).on('error', console.error).connect();",
-    timeout: IN_FLIGHT,
-  },
-} as const;
-
-const SOCKET_IO: readonly PackageName[] = [
-  'socket.io',
-  '@socket.io/redis-adapter',
-  '@socket.io/redis-streams-adapter',
-  '@socket.io/redis-emitter',
-];
-
-/** The client in the slot gets the usual timeout, which must end the process. The CLI gives no such advice. */
-function crashes(client: keyof typeof CLIENTS, setUp: string, calls = EMIT): Form {
-  const { open, timeout } = CLIENTS[client];
-  const base = form('redis', [client, ...SOCKET_IO], [open, setUp, `export async function read(id) { ${calls} return id; }`]);
-  return { ...base, trials: ['pause'], wrong: { source: base.source.replace('/*OPT*/', timeout), harms: 'survival' } };
-}
-
-const TIMED = 'await open({ /*OPT*/ })';
-const SET_UPS = {
-  adapter: `${SERVER} ${ADAPTERS} const io = new Server({ adapter: createAdapter(${TIMED}, await open()) });`,
-  'streams adapter': `${SERVER} import { createAdapter } from '@socket.io/redis-streams-adapter';
-    const io = new Server({ adapter: createAdapter(${TIMED}) });`,
-  emitter: `import { Emitter } from '@socket.io/redis-emitter'; const io = new Emitter(${TIMED});`,
-};
-
-/** A client that serves both an adapter and a call that is waited for. */
-function shared(adapter: string, call: string, follow: NonNullable<Form['follow']>): Form {
-  return form(
-    'redis',
-    ['ioredis', ...SOCKET_IO],
-    [
-      `import Redis from 'ioredis'; ${SERVER} ${ADAPTERS}`,
-      "const publisher = new Redis({ host, port, /*OPT*/ }); publisher.on('error', console.error); const redis = publisher;",
-      // The trials share one Redis, and must not hear each other.
-      'const channels = { key: crypto.randomUUID(), channelPrefix: crypto.randomUUID() };',
-      `const io = new Server({ adapter: ${adapter}(publisher, publisher.duplicate().on('error', console.error), channels) });`,
-      `export async function read(id) { ${EMIT} ${JOIN} await ${call}; return id; }`,
-    ],
-    { trials: ['silent', 'pause', 'down', 'idle'], follow },
-  );
-}
+/** The program keeps the client that the store made, so a store that replaces a closed client does not help it. */
+const takenOut = keyv(
+  ['@keyv/redis'],
+  [
+    "const store = new KeyvRedis(url); store.on('error', console.error); const redis = await store.getClient();",
+    'export async function read(id) { return await redis.echo(id); }',
+  ],
+  { trials: ['silent', 'pause', 'restart', 'idle'] },
+);
 
 export const redisStoreForms: Forms = {
   'connect-redis': sessions,
-  keyv: listeningKeyv,
+  keyv: keyv(['@keyv/redis'], [LISTENING, STORES]),
+  'keyv: restart': keyv(['@keyv/redis'], [LISTENING, STORES], { trials: ['restart'] }),
+  'keyv: options': keyv(['@keyv/redis'], [LISTENING.replace('(url)', '({ url, /*OPT*/ })'), STORES], { trials: ['silent', 'restart'] }),
   'keyv: cache-manager': keyv(
-    ['cache-manager'],
-    "import { createCache } from 'cache-manager'; const cache = createCache({ stores: [createKeyv(url)] });",
+    ['@keyv/redis', 'cache-manager'],
+    ["import { createCache } from 'cache-manager'; const cache = createCache({ stores: [createKeyv(url)] });", STORES],
   ),
-  'keyv: no connection timeout': {
-    ...listeningKeyv,
-    trials: ['down'],
-    wrong: { source: listeningKeyv.source.replace('createKeyv(url)', `createKeyv({ url, ${IN_FLIGHT} })`), harms: 'down' },
+  'keyv: client taken out': takenOut,
+  'keyv: connection timeout': {
+    ...takenOut,
+    trials: ['restart'],
+    wrong: {
+      source: takenOut.source.replace('KeyvRedis(url)', `KeyvRedis({ url, ${IN_FLIGHT} }, { connectionTimeout: 5000 })`),
+      harms: 'restart',
+    },
   },
-  ...Object.fromEntries(
-    (['ioredis', 'redis'] as const).flatMap((client) =>
-      Object.entries(SET_UPS).map(([name, setUp]) => [`socket.io: timed ${name} on ${client}`, crashes(client, setUp)]),
-    ),
-  ),
-  'socket.io: timed subscriber of the sharded adapter': crashes(
-    'ioredis',
-    `${SERVER} ${ADAPTERS} const io = new Server({ adapter: createShardedAdapter(await open(), ${TIMED}) });`,
-    JOIN,
-  ),
-  'socket.io: shared publisher': shared('createAdapter', 'redis.echo(id)', (source, { text }) =>
-    text.includes('only on a second client')
-      ? source.replace('/*OPT*/', '').replace('redis = publisher', "redis = new Redis({ host, port, /*OPT*/ }).on('error', console.error)")
-      : source,
-  ),
-  'socket.io: sharded adapter': shared('createShardedAdapter', 'io.fetchSockets()', (source, { text }) =>
-    text.includes('unset it on each copy') ? source.replace('duplicate()', 'duplicate({ commandTimeout: undefined })') : source,
+  'keyv: upgrade': keyv(
+    ['keyv-redis-5'],
+    [
+      "import { Keyv } from '@keyv/redis'; const cache = new Keyv(new KeyvRedis(url)); cache.on('error', console.error);",
+      "await cache.set('old', 'entry'); // before the upgrade",
+      STORES,
+      "export async function work(id) { if ((await cache.get('old')) !== 'entry') throw new Error('a miss'); return id; }",
+    ],
+    { upgradesTo: ['@keyv/redis'], trials: ['silent', 'pause', 'restart', 'work'] },
   ),
 };

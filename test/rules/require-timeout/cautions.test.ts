@@ -58,7 +58,6 @@ const CAUTIONS: Record<Precondition, { shown: string } | 'advice' | 'reworded'> 
     shown: `import retry from 'p-retry'; const send = () => fetch('https://depot.io/parcels', { method: 'POST' });\n${run('await retry(send);')}`,
   },
   'no-body-fallback': { shown: run('const reply = await fetch(url);\nreturn reply.json().catch(() => ({}));') },
-  'prompt-body-read': { shown: run('const reply = await fetch(url);\nawait other();\nreturn reply.json();') },
   'guarded-response': { shown: `${LOAD} ${run('try { await load(); } catch (error) {\nreturn error.response.status; }')}` },
   'no-fallback': onLoad('return load().catch(() => []);'),
 };
@@ -120,13 +119,20 @@ it.each([
 });
 
 it.each([
+  ['before the `await`', false, 'const reply = await fetch(url); await other(); return reply.json();'],
   [
-    'before the `await`',
-    true,
-    'for (const reply of await Promise.all(url.map((one) => fetch(one)))) await other(await reply.json()), await other();',
+    'a fixed value',
+    false,
+    'try { return { rate: await fetch(url) }; } catch (error) { return { rate: null, problem: String(error.message) }; }',
   ],
-  ['before the `await`', false, 'for (const one of url) { const reply = await fetch(one); await reply.json(); await other(); }'],
-  ['before the `await`', false, 'const reply = await fetch(url); if (!reply.ok) { await other(); return; } return reply.json();'],
+  ['a fixed value', false, 'return fetch(url).then((reply) => [null, reply]).catch((error) => { return [error, null]; });'],
+  ['a fixed value', true, 'try { return { rates: await fetch(url) }; } catch (error) { return { rates: [], error }; }'],
+  ['a fixed value', true, 'try { return { rate: await fetch(url) }; } catch (error) { other(error); return { rate: null }; }'],
+  ['a fixed value', true, 'try { return await fetch(url); } catch (error) { if (other()) return { error }; return []; }'],
+  ['Nothing catches', false, 'try { await other.forEach(async (row) => { await fetch(row); }); } catch (error) { throw error; }'],
+  ['Nothing catches', true, 'try { other.forEach(async (row) => { await fetch(row); }); } catch (error) { throw error; }'],
+  ['Nothing catches', false, 'other.loads.push(fetch(url));'],
+  ['Nothing catches', true, 'const loads = []; loads.push(fetch(url));'],
   ['The fallback', true, 'const reply = await fetch(url); try { return await reply.json(); } catch { return {}; }'],
   ['The fallback', false, "const reply = await fetch(url); if (!reply.ok) other(await reply.text().catch(() => ''));"],
   ['The fallback', false, 'return (await fetch(url)).json().catch((error) => { throw error; });'],

@@ -81,60 +81,103 @@ describe('Keyv', () => {
     (await reported({ '@keyv/redis': version }, `import { createKeyv } from '@keyv/redis'; export const cache = createKeyv(${given});`))[0]
       .message;
 
-  it('is advised both limits', async () => {
-    expect(await fixOf('6.3.0', 'process.env.CACHE')).toMatch(/Pass `\{ url, commandOptions.*`connectionTimeout: 5000` in the second/);
-    expect(await fixOf('6.3.0', `{ url: process.env.CACHE, ${IN_FLIGHT} }`)).toMatch(/Redis is down\. Set `connectionTimeout: 5000`/);
+  it.each(['process.env.CACHE', "'redis://cache'"])('is advised to turn the address %s into options', async (address) => {
+    const message = await fixOf('6.3.0', address);
+    expect(message).toContain(`Pass \`{ url, ${IN_FLIGHT} }\` as the first argument.`);
+    expect(message).not.toContain('connectionTimeout');
+  });
+
+  it.each(['{ url: process.env.CACHE }', "{ rootNodes: [{ url: 'redis://cache' }] }", "{ name: 'main', sentinelRootNodes: [] }"])(
+    'is advised to add to the options %s, which closes the finding',
+    async (options) => {
+      expect(await fixOf('6.3.0', options)).toContain(`Add \`${IN_FLIGHT}\` to the options in the first argument.`);
+      const cured = `import { createKeyv } from '@keyv/redis'; export const cache = createKeyv(${options.replace('{', `{ ${IN_FLIGHT},`)});`;
+      expect(await reported({ '@keyv/redis': '6.3.0' }, cured)).toEqual([]);
+    },
+  );
+
+  it('is warned that its connectionTimeout would stop reconnects beside the options', async () => {
+    expect(await fixOf('6.3.0', 'process.env.CACHE, { connectionTimeout: 2000 }')).toContain('has `connectionTimeout`, remove it');
   });
 
   it('is advised the upgrade or an ignore comment before 6.2.0', async () => {
     const message = await fixOf('5.1.6', 'process.env.CACHE');
-    expect(message).toMatch(/Upgrade @keyv\/redis to 6\.2\.0 or later, .*ignore comment/);
+    expect(message).toMatch(/Upgrade @keyv\/redis to 6\.2\.0 or later, .*new major version.*stored keys change.*ignore comment/);
     expect(message).not.toMatch(/race/i);
-  });
-
-  it('is not advised connectionTimeout on a cluster, which would then not reconnect', async () => {
-    expect(await fixOf('6.3.0', "{ rootNodes: [{ url: 'redis://cache' }] }")).toMatch(/Set `commandOptions[^`]*` beside `rootNodes`\./);
+    expect(await fixOf('6.1.0', 'process.env.CACHE')).not.toMatch(/major|stored keys/);
   });
 });
 
-describe("a client of Socket.IO's adapter", () => {
-  const service = (code) =>
-    reported(
-      { ioredis: '6.2.0' },
-      `import Redis from 'ioredis'; import { createAdapter, createShardedAdapter } from '@socket.io/redis-adapter'; ${code}`,
-    );
-  const ADAPTER = "const pub = new Redis({ host: 'rooms' }); export const adapter = createAdapter(pub, pub.duplicate());";
+it.each([
+  [{ redis: '5.12.1' }, nodeRedis(READ), true],
+  [{ redis: '6.3.1' }, nodeRedis(READ), false],
+  [{ '@redis/client': '5.12.1' }, nodeRedis(READ, '', '@redis/client'), true],
+  [{ ioredis: '3.2.2' }, `import Redis from 'ioredis'; const redis = new Redis({ host: 'cache' }); ${READ}`, true],
+  [{ ioredis: '~4.16.0' }, `import Redis from 'ioredis'; const redis = new Redis({ host: 'cache' }); ${READ}`, false],
+])('says whether the upgrade from %j is to a new major version', async (dependencies, code, isMajor) => {
+  const [{ fix }] = await reported(dependencies, code);
+  expect([fix.startsWith('Upgrade '), fix.includes('new major version')]).toEqual([true, isMajor]);
+});
 
-  it('is advised a second client for its other commands, which closes the finding', async () => {
-    const [finding] = await service(`${ADAPTER} export const read = () => pub.get('a');`);
-    expect(finding.fix).toMatch(/only on a second client for the other commands\. `createAdapter` leaves failed commands uncaught/);
+describe("a client of Socket.IO's adapter", () => {
+  const ADAPTERS = "import { createAdapter, createShardedAdapter } from '@socket.io/redis-adapter';";
+  const service = (code) => reported({ ioredis: '6.2.0' }, `import Redis from 'ioredis'; ${ADAPTERS} ${code}`);
+  const ADAPTER = "const pub = new Redis({ host: 'rooms' }); export const adapter = createAdapter(pub, pub.duplicate());";
+  const OWN_CLIENTS = 'but give Socket.IO its own clients, with no timeout';
+
+  it.each(['createAdapter', 'createShardedAdapter'])('is advised clients of its own for %s, which closes the finding', async (adapter) => {
+    const [finding] = await service(`${ADAPTER.replace('createAdapter', adapter)} export const read = () => pub.get('a');`);
+    expect(finding.fix).toMatch(new RegExp(`${OWN_CLIENTS}.*inherits a timeout, so pass \`commandTimeout: undefined\``));
     expect(hasEdit(finding)).toBe(false);
-    for (const second of ["new Redis({ host: 'rooms', commandTimeout: 5000 })", 'pub.duplicate({ commandTimeout: 5000 })'])
-      expect(await service(`${ADAPTER} const redis = ${second}; export const read = () => redis.get('a');`)).toEqual([]);
+    const cured = `const redis = new Redis({ host: 'rooms', commandTimeout: 5000 }); const pub = redis.duplicate({ commandTimeout: undefined });
+      export const adapter = ${adapter}(pub, pub.duplicate()); ${READ}`;
+    expect(await service(cured)).toEqual([]);
   });
+
+  it.each(['redis', 'redis.duplicate()', "createClient({ url: 'redis://rooms' })"])(
+    "is told to turn off node-redis 6's default when the upgrade reaches its publisher %s",
+    async (publisher) => {
+      const code = `const pub = ${publisher}; export const adapter = createAdapter(pub, pub.duplicate()); ${READ}`;
+      const findings = await reported({ redis: '4.7.1' }, ADAPTERS + nodeRedis(code));
+      expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining('by default, so pass `commandOptions: { timeout: 0 }`')]);
+    },
+  );
+
+  it.each(['redis.duplicate({ OFF })', "createClient({ url: 'redis://rooms', OFF })"])(
+    'passes on node-redis 6 as %s',
+    async (publisher) => {
+      const code = `const pub = ${publisher.replace('OFF', 'commandOptions: { timeout: 0 }')};
+      export const adapter = createAdapter(pub, pub.duplicate()); ${READ}`;
+      expect(await reported({ redis: '6.4.0' }, ADAPTERS + nodeRedis(code, IN_FLIGHT))).toEqual([]);
+    },
+  );
 
   it.each(['() => new Redis({ host: "rooms" })', '(options = {}) => new Redis({ host: "rooms", ...options })'])(
     'is spared also if it comes from %s',
     async (factory) => {
       const findings = await service(`const open = ${factory}; const pub = open();
         export const adapter = createAdapter(pub, open()); export const read = () => pub.get('a');`);
-      expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining('only on a second client')]);
+      expect(findings.map(({ fix }) => fix)).toEqual([expect.stringContaining(OWN_CLIENTS)]);
     },
   );
 
-  it('makes the advice for every Redis client conditional if it cannot be traced', async () => {
+  it('is kept from every Redis client if it cannot be traced', async () => {
     const other = `const redis = new Redis({ host: 'cache' }); ${READ}`;
     const untraced = "export const adapter = (registry) => require('@socket.io/redis-adapter')(registry.get('pub'), registry.get('sub'));";
     const [doubtful] = await service(other + untraced);
-    expect(doubtful.fix).toMatch(/but if `.+` gets a client from here, only on a second client/);
+    expect(doubtful.fix).toContain(OWN_CLIENTS);
     expect(hasEdit(doubtful)).toBe(false);
     const [plain] = await service(other + ADAPTER);
     expect([plain.fix, hasEdit(plain)]).toEqual(['Set `commandTimeout: 5000` in the options.', true]);
   });
 
-  it("keeps the timeout from the sharded adapter's subscriber", async () => {
-    const [{ fix }] = await service(ADAPTER.replace('createAdapter', 'createShardedAdapter'));
-    expect(fix).toContain('and unset it on each copy that goes to `createShardedAdapter`');
+  it.each([
+    ['export const attach = (req, res, next) => { req.redis = pub; next(); };', 1],
+    ['export const attach = async (ctx) => { ctx.state.redis = pub; };', 1],
+    ["import express from 'express'; const app = express(); app.locals.redis = pub;", 1],
+    ['export class Rooms { open() { this.pub = pub; } close() { this.pub.disconnect(); } }', 0],
+  ])('is reported only if routes can reach it: %s', async (store, count) => {
+    expect(await service(ADAPTER + store)).toHaveLength(count);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Finds the clients of a request that takes its client as an argument: `getPeers({ lnd })`. */
 import type { LibraryFacts } from '../../../catalog/schema.ts';
 import { callersOf, functionOf, operationsIn, unitsInScope } from '../../../link/callgraph/index.ts';
-import type { FileUnit } from '../../../link/ir/index.ts';
+import type { FileUnit, ValueId } from '../../../link/ir/index.ts';
 import { defineQuery, programOrFile } from '../../../link/query/index.ts';
 import { absent, argument, optionAt, possibleValuesOf, type CallRef, type Program } from '../../../link/values/index.ts';
 import type { RemoteCallee } from '../model/callees.ts';
@@ -41,3 +41,16 @@ const clientsOfLibrary = defineQuery(
     ),
   { key: programOrFile, variant: (_program, _from, { id }) => id },
 );
+
+/** If the value `id` is a parameter with a library type, returns the call once for each caller, with that caller's arguments. */
+export function inEachCallerFrame(program: Program, ref: CallRef, id: ValueId | undefined): readonly CallRef[] {
+  const { unit } = ref;
+  const value = unit.value(id);
+  // Requests on an untyped parameter may be missed, and a local use would then seem to be the only use.
+  if (id === undefined || value?.kind !== 'parameter' || program.evaluate({ unit, id }).is !== 'library') return [];
+  const fn = { is: 'function', unit, function: value.function } as const;
+  return callersOf(program, fn).flatMap((caller) => {
+    const frame = program.frame(fn, caller);
+    return frame === undefined ? [] : [{ ...ref, frame }];
+  });
+}

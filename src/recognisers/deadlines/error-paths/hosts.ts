@@ -2,7 +2,7 @@
 import { isMemoiser } from '../../../catalog/index.ts';
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { DEFERS_CALLBACK, PROMISE_CHAIN_METHOD } from '../../../link/heuristics/index.ts';
-import { isAwaitedOrReturned, isPromiseClass, isReturned, rootOf, type ValueId } from '../../../link/ir/index.ts';
+import { isAwaited, isAwaitedOrReturned, isPromiseClass, isReturned, rootOf, type ValueId } from '../../../link/ir/index.ts';
 import { libraryCalleeOf, projectCallees, type CallRef, type FunctionValue, type Program } from '../../../link/values/index.ts';
 import type { Host } from './function-uses.ts';
 
@@ -14,7 +14,8 @@ export function timingAt(program: Program, ref: CallRef): 'later' | 'ignored' | 
   const { unit, call } = ref;
   const name = unit.callName(call);
   if (DEFERS_CALLBACK.test(name)) return 'later';
-  if (name === 'forEach' || isPromiseClass(unit.callee(call))) return 'ignored';
+  // A stream's `forEach` is awaited, and passes the error on. An array's gives nothing to await.
+  if ((name === 'forEach' && !isAwaited(call)) || isPromiseClass(unit.callee(call))) return 'ignored';
   const operation = libraryCalleeOf(program, { unit, call })?.operation.is;
   if (operation === 'handler') return 'unknown';
   const isWaited = isAwaitedOrReturned(call) || PROMISE_CHAIN_METHOD.test(name) || name === 'map';
