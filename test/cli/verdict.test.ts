@@ -41,11 +41,10 @@ describe('the last lines of check', () => {
       code: 1,
       lines: [
         'Failed: 2 findings of medium severity or higher fail the run.',
-        'Fix them as advised. The command below closes up to 1 finding. A timeout makes a slow call fail, so add --dry-run to preview the edits:',
-        'npx --no-install fallacies fix --unsafe a.js',
+        'Fix them as advised, or preview the edit for 1 of them:',
+        'npx --no-install fallacies fix --unsafe --dry-run',
         'If one is wrong, harmless or old, put such a comment for its rule above its line, with your reason:',
         '// fallacies-ignore-next-line require-timeout -- REASON',
-        '// fallacies-ignore-next-line no-insecure-transport -- REASON',
         'Or accept all current findings, so that only new ones fail, and commit the file that this writes:',
         'npx --no-install fallacies baseline',
       ],
@@ -85,7 +84,16 @@ describe('the last lines of check', () => {
 
   it('keep fix to the paths of the run', async () => {
     const root = project({ 'a.js': READ, 'b.js': READ });
-    expect((await ending(root, 'check', 'a.js')).lines).toContain('npx --no-install fallacies fix --unsafe a.js');
+    expect((await ending(root, 'check', 'a.js')).lines).toContain('npx --no-install fallacies fix --unsafe --dry-run a.js');
+  });
+
+  it('say that a fix of some paths has passed only there', async () => {
+    const root = project(BOTH);
+    expect(await ending(root, 'fix', '--unsafe', 'a.js')).toEqual({
+      code: 0,
+      lines: [expect.stringContaining('in the code that you named')],
+    });
+    expect((await ending(project({ 'a.js': READ }), 'fix', '--unsafe', '.')).lines).toEqual([expect.stringMatching(/is left\.$/)]);
   });
 
   it('repeat the options that choose the findings', async () => {

@@ -44,11 +44,12 @@ async function follow(name: string, cwd: string, ...flags: string[]): Promise<re
   expect([code, commands.length > 0]).toEqual([1, true]);
   for (const command of commands) await run(command, cwd);
   expect((await fallacies(cwd, 'check', ...flags)).code).toBe(0);
-  // Each finding here is a missing timeout.
-  return commands.map((command) => command.slice(LAUNCHER.length).replace('fix --unsafe', 'fix'));
+  return commands.map((command) => command.slice(LAUNCHER.length));
 }
 
-describe.each(['fix', 'baseline'])('the printed %s command makes the run pass', (name) => {
+describe('the printed baseline command makes the run pass', () => {
+  const name = 'baseline';
+
   it.each(['a b  c.js', "it's.js", '-x.js', 'app/(shop)/[id].js', '$HOME `a`.js', '{a,b}*.js', 'ü;&.js', '#a.js', '~/a.js'])(
     'and names only the failing file %s',
     async (file) => {
@@ -76,7 +77,7 @@ describe.each(['fix', 'baseline'])('the printed %s command makes the run pass', 
 
   it('before there is a baseline, for a root that is not the working directory', async () => {
     const outer = scratch({ 'api/.git/': '', 'api/a.js': reading('a') });
-    expect(await follow(name, outer, 'api')).toEqual([name === 'fix' ? 'fix api/a.js' : 'baseline api']);
+    expect(await follow(name, outer, 'api')).toEqual(['baseline api']);
   });
 
   it('where the file alone would select another root', async () => {
@@ -107,49 +108,31 @@ describe.each(['fix', 'baseline'])('the printed %s command makes the run pass', 
   it('with --all-roots, from where that was started', async () => {
     const root = commitAll(scratch({ 'a.js': reading('a'), 'api/fallacies.config.json': '{ "root": true }', 'api/b.js': reading('b') }));
     expect(await follow(name, root, '--all-roots')).toEqual(
-      name === 'fix' ? ['fix a.js', 'fix api/b.js'] : ["baseline . '!api'", 'baseline api'],
+      ["baseline . '!api'", 'baseline api'],
     );
   });
 });
 
-describe('the printed fix command edits only the findings that fail the run', () => {
+describe('fix with FILE:LINE', () => {
   const beside = (name: string): string => reading(name).replace('load', name);
-  const oneLine = (text: string): string => text.replaceAll('\n', ' ');
   const fixedIn = (root: string): readonly string[] =>
     [...textOf(root, 'old.js').matchAll(/dev\/(\w+)', \{ signal/g)].map(([, name]) => name);
 
-  it.each([[[]], [['--no-baseline', '--new-since', 'HEAD']], [['--staged']]])('by their lines, with %j', async (flags: string[]) => {
+  it('edits only the findings that start there', async () => {
     const root = await adopted();
     write(root, 'old.js', beside('first') + reading('old') + beside('last'));
-    write(root, 'a b.js', reading('a'));
-    git(root, 'add', '-A');
-    const { stdout } = await fallacies(root, 'check', ...flags);
-    expect(commandsIn(stdout, 'fix')).toEqual([`${LAUNCHER}fix --unsafe 'a b.js' old.js:2 old.js:8`]);
-    expect(stdout).not.toContain('other findings');
-    expect(await fallacies(root, 'fix', '--unsafe', 'a b.js', 'old.js:2', 'old.js:8')).toMatchObject({
+    expect(await fallacies(root, 'fix', '--unsafe', 'old.js:2', 'old.js:8')).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('Fixed 3 findings in 2 files. No findings left at the given lines.') as unknown,
+      stdout: expect.stringMatching(/Fixed 2 findings in 1 file. No findings left at the given lines.[^]*in the code that you named/),
     });
     expect(fixedIn(root)).toEqual(['first', 'last']);
   });
 
-  it('by its column, if an old one shares its line', async () => {
+  it('tells two findings on one line apart by the column', async () => {
     const root = await adopted();
-    write(root, 'old.js', oneLine(beside('first') + reading('old')));
-    expect(await follow('fix', root)).toEqual([expect.stringMatching(/^fix old\.js:1:\d+$/)]);
+    write(root, 'old.js', (beside('first') + reading('old')).replaceAll('\n', ' '));
+    await fallacies(root, 'fix', '--unsafe', `old.js:1:${textOf(root, 'old.js').indexOf('fetch') + 1}`);
     expect(fixedIn(root)).toEqual(['first']);
-  });
-
-  it('or says that it may not, if the staged lines are not those on disk', async () => {
-    const root = await adopted();
-    write(root, 'old.js', reading('old') + beside('last'));
-    git(root, 'add', '-A');
-    write(root, 'old.js', `\n\n\n${textOf(root, 'old.js')}`);
-    const { stdout } = await fallacies(root, 'check', '--staged');
-    expect([commandsIn(stdout, 'fix'), stdout]).toEqual([
-      [`${LAUNCHER}fix --unsafe old.js`],
-      expect.stringContaining('may edit other findings too'),
-    ]);
   });
 
   it.each([
@@ -157,14 +140,14 @@ describe('the printed fix command edits only the findings that fail the run', ()
     ['old.js:2:1', 'no finding starts at old.js:2:1;'],
     ['.:2', 'no finding starts at .:2;'],
     ['gone.js:2', 'there is no such path: gone.js'],
-  ])('and fix refuses %s, and writes nothing', async (place, message) => {
+  ])('refuses %s, and writes nothing', async (place, message) => {
     const root = await adopted();
     expect(await fallacies(root, 'fix', 'old.js:2', place)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) as unknown });
     expect(fixedIn(root)).toEqual([]);
   });
 });
 
-describe('an edit with a caution', () => {
+describe('the one printed command for edits', () => {
   const UPLOAD = "export const send = (url, form) => fetch(url, { method: 'POST', body: new FormData(form) });\n";
   const RETRY =
     "import retry from 'p-retry';\nexport const rates = () => retry(() => fetch(process.env.RATES, { signal: AbortSignal.timeout(900) }));\n";
@@ -173,31 +156,28 @@ describe('an edit with a caution', () => {
   const printed = async (root: string, ...argv: string[]): Promise<readonly string[]> =>
     commandsIn((await fallacies(root, ...argv)).stdout, 'fix').map((command) => command.slice(LAUNCHER.length));
 
-  it.each([
-    [{ 'a.js': RETRY }, ['fix a.js']],
-    [{ 'a.js': RETRY, 'b.js': reading('b') }, ['fix --unsafe a.js b.js']],
-    [{ 'a.js': UPLOAD }, ['fix --unsafe --dry-run a.js']],
-    [{ 'a.js': RETRY + UPLOAD }, ['fix a.js', 'fix --unsafe --dry-run a.js:3']],
-    [{ 'a.js': reading('a') + UPLOAD }, ['fix --unsafe a.js:2', 'fix --unsafe --dry-run a.js:4']],
-    [{ '!a.js': reading('a'), 'b.js': UPLOAD }, ['fix --unsafe --dry-run']],
-  ])('is only previewed by the printed commands: %#', async (files, commands) => {
-    expect(await printed(project(files), 'check')).toEqual(commands);
+  it.each([{ 'a.js': RETRY }, { 'a.js': UPLOAD }, { 'a.js': RETRY + UPLOAD, 'b.js': reading('b') }])(
+    'is a preview, which writes nothing: %#',
+    async (files) => {
+      const root = project(files);
+      expect(await printed(root, 'check')).toEqual(['fix --unsafe --dry-run']);
+      await run(`${LAUNCHER}fix --unsafe --dry-run`, root);
+      expect(Object.keys(files).map((file) => textOf(root, file))).toEqual(Object.values(files));
+    },
+  );
+
+  it('has the paths and flags of the run', async () => {
+    const root = project({ 'my api/a.js': reading('a'), 'b.js': reading('b') });
+    expect(await printed(root, 'check', 'my api', '--rule', 'require-timeout', '--fail-on', 'low')).toEqual([
+      "fix --unsafe --dry-run --fail-on low --rule require-timeout 'my api'",
+    ]);
   });
 
-  it.each(['check', 'fix'])('is left out of the command that %s prints, however many files that must name', async (name) => {
-    const files = Object.fromEntries(Array.from({ length: 11 }, (_, index) => [`f${index}.js`, reading(`f${index}`)]));
-    const root = project({ ...files, 'send.js': UPLOAD });
-    for (const command of await printed(root, name)) await run(LAUNCHER + command, root);
-    expect((await checkJson(root)).findings.map(({ location }) => location.path)).toEqual(['send.js']);
+  it('follows a plain fix that leaves a timeout, and no preview', async () => {
+    const root = project({ 'a.js': RETRY + UPLOAD });
+    expect(await printed(root, 'fix')).toEqual(['fix --unsafe --dry-run']);
+    expect(await printed(root, 'fix', '--unsafe', '--dry-run')).toEqual([]);
   });
-});
-
-it('names many files only where older findings must be left alone', async () => {
-  const files = Object.fromEntries(Array.from({ length: 11 }, (_, index) => [`f${index}.js`, reading(`f${index}`)]));
-  const root = await adopted();
-  for (const [file, text] of Object.entries(files)) write(root, file, text);
-  expect(commandsIn((await fallacies(root, 'check')).stdout, 'fix')[0]?.match(/\.js/g)).toHaveLength(11);
-  expect(commandsIn((await fallacies(root, 'check', '--no-baseline')).stdout, 'fix')).toEqual([`${LAUNCHER}fix --unsafe`]);
 });
 
 it('says to stage the result after --staged, even if the file has left the disk', async () => {

@@ -8,7 +8,8 @@ import { HIDDEN, hideLines, INTERPOLATION, KEYWORD, looksSecret, QUERY_WORD, ROU
 /** No address, query string or sentence. */
 const NAME = /^(?!.*\/\/)[\w.:/*#{}$\0-]{1,100}\??$/;
 
-export function redactScript(source: string, tokens: readonly SourceToken[], known: readonly KnownLiteral[]): string {
+/** What may be shown of each token. */
+export function redactScript(source: string, tokens: readonly SourceToken[], known: readonly KnownLiteral[]): readonly string[] {
   const knownAt = groupBy(known, ({ span }) => span.join());
   const nearSecret = linesNearSecrets(source);
   const shown: string[] = [];
@@ -33,7 +34,7 @@ export function redactScript(source: string, tokens: readonly SourceToken[], kno
     }
     if (token.value.includes('\n')) line += token.value.split('\n').length - 1;
   }
-  return shown.join('');
+  return shown;
 }
 
 /** A string, or the text of a template between two interpolations. */

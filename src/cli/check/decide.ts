@@ -29,7 +29,7 @@ export function decide(input: Input, { analysis, whole, uncheckedBefore, spent }
   const isEmpty = whyEmpty !== undefined;
   const isPart = index !== undefined || buffers !== undefined || pathPrefix !== undefined;
   const incomplete = incompleteOf(analysis, { contexts, paths, isPart, uncheckedBefore });
-  const outcome = outcomeOf(analysis, options, { ...session, root, given, incomplete, isEmpty, whole, spent });
+  const outcome = outcomeOf(analysis, options, { ...session, root, given, incomplete, isEmpty, spent });
 
   const refusesInput = (isEmpty && options.failOnEmpty === true) || failsStrictInput(analysis, options.strictInput);
   const fails = outcome.failing.length > 0 || faultyComments(analysis, options).length > 0;

@@ -34,6 +34,7 @@ import type { Compared } from './compare-with-before.ts';
 import type { Decision } from './decide.ts';
 import { gitPrefix } from './git.ts';
 import { onlyFileOf } from './only-file.ts';
+import { frameSource } from './frame-source.ts';
 import { sourceReader } from './source-reader.ts';
 import { warnOfFaultyComments } from './strict-suppressions.ts';
 import { fromDirectory } from './verdict.ts';
@@ -117,7 +118,7 @@ function render(report: CheckReport, input: Input, compared: Compared, outcome: 
     blocks: outcome.failing.length > 0,
     details: detailsOf(analysis),
     unsupportedTypes: analysis.unsupportedTypes,
-    source,
+    source: frameSource(source, io),
     openHotspots: hotspots.toSorted(compareForMeeting),
     // `explain` reads the work tree, so it cannot speak for staged text.
     onlyFile: index || options.pathPrefix !== undefined ? undefined : onlyFileOf(whole, given, sources, io.cwd),

@@ -8,8 +8,6 @@ import type { Session } from '../session.ts';
 import { failing, failsStrictInput } from '../threshold.ts';
 import { commandsFor, hasBaselineFile } from '../ways-out.ts';
 import type { CheckOptions } from './check-options.ts';
-import type { SourcedAnalysis } from './snapshot-engine.ts';
-import { sourceReader } from './source-reader.ts';
 import { faultyComments } from './strict-suppressions.ts';
 
 interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'> {
@@ -18,8 +16,6 @@ interface Run extends Pick<Session, 'io' | 'config'>, Pick<Outcome, 'incomplete'
   readonly given: readonly string[];
   /** What `--fail-on-empty` fails on. */
   readonly isEmpty: boolean;
-  /** Before anything was left out. */
-  readonly whole: SourcedAnalysis;
   /** The fingerprints of the findings whose entry accepts nothing, so that the baseline is no way out. */
   readonly spent: ReadonlySet<string>;
 }
@@ -50,19 +46,8 @@ export function outcomeOf(analysis: Analysis, options: CheckOptions, run: Run): 
 
 function waysOutOf(options: CheckOptions, run: Run, isFiltered: boolean): Outcome['waysOut'] {
   const { baseline, newSince, staged = false, startedIn: cwd = run.io.cwd } = options;
-  const { root, config, whole, spent } = run;
-  const isAsOnDisk = (file: string): boolean =>
-    !staged || sourceReader(root, undefined, whole.fileSystem)(file) === sourceReader(root)(file);
-  const commands = commandsFor({
-    root,
-    cwd,
-    given: typedPaths(options, run),
-    config,
-    options,
-    isFiltered,
-    findings: whole.findings,
-    isAsOnDisk,
-  });
+  const { root, config, spent } = run;
+  const commands = commandsFor({ root, cwd, given: typedPaths(options, run), config, options });
   // A team that gates on changes alone has no use for a first baseline.
   const offersBaseline = baseline && (hasBaselineFile(root) || !(isFiltered || staged));
   const isOnlyOfComparison = (finding: Finding): boolean => newSince !== undefined && isCall(finding);
@@ -70,7 +55,7 @@ function waysOutOf(options: CheckOptions, run: Run, isFiltered: boolean): Outcom
     const reachable = findings.filter((finding) => !isOnlyOfComparison(finding));
     const canBeAccepted = reachable.length === findings.length && !findings.some(({ fingerprint }) => spent.has(fingerprint));
     return {
-      ...commands.fix(reachable),
+      preview: commands.preview(reachable),
       baseline: offersBaseline && canBeAccepted ? commands.baseline(findings) : undefined,
       needsStaging: staged,
     };

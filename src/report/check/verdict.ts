@@ -20,6 +20,8 @@ export interface Outcome {
   readonly isFiltered?: boolean;
   /** Only changed files were reported. */
   readonly isOfChanges?: boolean;
+  /** `fix` was given some paths or lines, and says nothing of the others. */
+  readonly isOfGivenPaths?: boolean;
   /** The commands for some or all of the failing findings. */
   readonly waysOut: (findings: readonly Finding[]) => WaysOut;
   /** For `fix`, whose findings are those that its edits leave. */
@@ -79,8 +81,9 @@ function failingText({ failing: { length }, failOn, left }: Outcome): string {
   return `${findings} ${left === 'left' ? `${length === 1 ? 'is' : 'are'} left` : left}`;
 }
 
-function passingText({ failOn, left, isFiltered, isOfChanges }: Outcome): string {
+function passingText({ failOn, left, isFiltered, isOfChanges, isOfGivenPaths }: Outcome): string {
   if (failOn === 'never') return 'no finding fails a run with --fail-on never';
-  const found = isOfChanges ? 'was found in the changed files' : 'was found';
-  return `no ${isFiltered ? 'new ' : ''}finding of ${levelOf(failOn)} ${left === undefined ? found : left === 'left' ? 'is left' : left}`;
+  const verb = left === undefined ? 'was found' : left === 'left' ? 'is left' : left;
+  const where = isOfChanges ? ' in the changed files' : isOfGivenPaths ? ' in the code that you named. The rest may still have some' : '';
+  return `no ${isFiltered ? 'new ' : ''}finding of ${levelOf(failOn)} ${verb}${where}`;
 }
