@@ -17,6 +17,14 @@ export function readRepository(root: string, fileSystem = DISK): Repository {
   };
 }
 
+/** The same in every clone, whichever protocol it uses. Undefined without a remote. */
+export function originOf(root: string): string | undefined {
+  const git = DISK.stat(path.join(root, '.git')) && gitDirectoryOf(root, read);
+  const url = git && originUrl(git);
+  const remote = parseRemote(url ?? '');
+  return remote === undefined ? url : `${remote.host}/${remote.owner}/${remote.name}`;
+}
+
 function localIdentity(root: string, fileSystem: FileSystem): Repository {
   const data = createFileHost(root, { fileSystem }).readData('package.json');
   const manifest = data && 'value' in data ? data.value : undefined;

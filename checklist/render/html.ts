@@ -18,6 +18,8 @@ export interface HtmlSources {
 export interface FormSources {
   /** Keeps this repository's unsaved input apart from that of others: all local files share the browser's storage. */
   readonly identity: string;
+  /** The one under which an earlier release's page kept it. */
+  readonly formerIdentity?: string;
   /** Stands for the code and the recorded answer of an id, so that the import can tell if either has changed. */
   readonly seen: (id: string) => string;
   readonly record: PageRecord;

@@ -1,10 +1,13 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { answersText } from '../support/answer-project.ts';
 import { isBrowserMissing, launchChromium, seriousViolations, skipWithoutBrowser } from '../support/browser.ts';
 import { pageMeeting } from '../support/page-meeting.ts';
+import { fallacies } from '../support/real-cli.ts';
+import { scratch } from '../support/scratch.ts';
 import { PLAIN_CALLS } from '../support/two-services.ts';
 
 let browser: Browser;
@@ -232,16 +235,77 @@ it('says which owner "Keep mine" replaces', async () => {
   expect(await bo.page.innerText('#conflicts')).toContain('Keeping yours replaces the owner "shipping".');
 });
 
-it('forgets an answer that a later file recorded, though its chair has since replaced it from another browser', async () => {
+it("takes the files of two browsers for two people's, although both give one name", async () => {
   const laptop = await pageMeeting(browser, 'Ann');
   const desktop = await laptop.join('Ann');
-  await choose(laptop.page, 'rating G1', 'Met');
-  await laptop.save();
-  await laptop.page.getByRole('button', { name: 'Close' }).click();
-  await laptop.run(await laptop.save());
-  await choose(desktop.page, 'rating G1', 'Partly');
-  expect((await desktop.run(await desktop.save())).code).toBe(0);
+  await choose(laptop.page, 'place', 'Risk', 'Seats are oversold');
+  await choose(desktop.page, 'place', 'Fine', 'One writer');
+  expect([(await laptop.run(await laptop.save())).code, (await desktop.run(await desktop.save())).code]).toEqual([0, 1]);
+  expect(answersText(laptop.root)).toContain('Seats are oversold');
+  await desktop.open();
+  expect(await desktop.page.innerText('#conflicts')).toContain('One writer');
   await expectSettled(laptop);
+});
+
+it('keeps an answer that one import recorded, and a later one refused', async () => {
+  const { ann, bo } = await twoPeople();
+  await choose(ann.page, 'dismissal', 'Dismiss', 'A proxy');
+  await choose(bo.page, 'dismissal', 'Dismiss', 'A sidecar');
+  for (const person of [ann, bo]) await person.run(await person.save());
+  await bo.open();
+  await bo.page.locator('#conflicts').getByRole('button', { name: 'Keep mine' }).click();
+  await ann.page.getByRole('button', { name: 'Close' }).click();
+  await choose(ann.page, 'rating G1', 'Met');
+  expect([(await bo.run(await bo.save())).code, (await ann.run(await ann.save())).code]).toEqual([0, 1]);
+  await ann.open();
+  expect(await ann.page.innerText('#conflicts')).toMatch(/A proxy[^]+A sidecar/);
+});
+
+describe('a repository whose remote is on no known forge', () => {
+  const setOrigin = (root, url) => writeFileSync(path.join(root, '.git/config'), `[remote "origin"]\n\turl = ${url}\n`);
+  const cloneOf = (person) => {
+    const root = path.join(scratch(), 'elsewhere');
+    cpSync(person.root, root, { recursive: true });
+    const open = async () => {
+      await fallacies(root, 'review', '--service', 'orders', '-o', path.join(person.home, 'page.html'));
+      await person.page.reload();
+    };
+    return { root, open };
+  };
+
+  it('shows the unsaved answers in the page of another clone', async () => {
+    const ann = await pageMeeting(browser);
+    const other = cloneOf(ann);
+    setOrigin(ann.root, 'git@bitbucket.org:acme/shop.git');
+    setOrigin(other.root, 'https://ann@bitbucket.org/acme/shop.git');
+    await ann.open();
+    await choose(ann.page, 'rating G1', 'Met');
+    await other.open();
+    expect(await ann.status()).toBe('1 answer to save.');
+  });
+
+  it('keeps what a browser holds under the key of 0.20.0, also beside newer input', async () => {
+    const ann = await pageMeeting(browser);
+    setOrigin(ann.root, 'git@bitbucket.org:acme/shop.git');
+    const formerKey = `fallacies answers 1 ${hash('sha256', JSON.stringify([ann.root, 'acme/shop', undefined, 'orders'])).slice(0, 16)}`;
+    const input = () => ann.page.evaluate(() => Object.values(localStorage).find((text) => text.includes('rating')));
+    const storeAsFormer = (text) => ann.page.evaluate(([key, value]) => localStorage.setItem(key, value), [formerKey, text]);
+    await ann.open();
+    await choose(ann.page, 'rating G1', 'Met');
+    const first = await input();
+    await ann.page.evaluate('localStorage.clear()');
+    await storeAsFormer(first);
+    await ann.open();
+    expect(await ann.status()).toBe('1 answer to save.');
+
+    // An old page that is still open stores a new answer, and another one for the same field.
+    await storeAsFormer(first.replaceAll('G1', 'G2'));
+    await ann.open();
+    expect(await ann.status()).toBe('2 answers to save.');
+    await storeAsFormer(first.replace('"met"', '"partly"'));
+    await ann.open();
+    expect(await ann.page.evaluate((key) => localStorage.getItem(key), formerKey)).toContain('"partly"');
+  });
 });
 
 it('keeps an unsaved Reopen on a page that was written without the answers', async () => {
@@ -403,7 +467,7 @@ it.each(['', 'Anm'])('signs the answers of a file by %j with the name that is gi
   await run(earlier);
 
   await page.getByRole('button', { name: 'Close' }).click();
-  await page.getByLabel('Chair').fill('Ann');
+  await page.getByLabel('Your name').fill('Ann');
   if (first !== '') await page.getByLabel('I am Anm.').check();
   await choose(page, 'rating G2', 'Partly');
   const later = await save();
@@ -427,7 +491,7 @@ it('neither replaces nor signs the answers of another chair who used the same br
   await page.getByRole('button', { name: 'Close' }).click();
   expect(await page.isVisible('.correction')).toBe(false);
 
-  await page.getByLabel('Chair').fill('Team B');
+  await page.getByLabel('Your name').fill('Team B');
   expect([await page.getByLabel('I am Team A.').isChecked(), await seriousViolations(page)]).toEqual([false, []]);
   await choose(page, 'rating G2', 'Partly');
   expect((await run(await save())).code).toBe(1);
@@ -446,7 +510,7 @@ it('merges an owner with a date, and lets each person change or withdraw only th
   expect(await send(ann, 'owner', 'shipping')).toEqual([0, 'shipping', undefined]);
   expect(await send(bo, 'due', '2099-01-31')).toEqual([0, 'shipping', '2099-01-31']);
   // The page advises this after an unsigned file.
-  await ann.page.getByLabel('Chair').fill('Ann');
+  await ann.page.getByLabel('Your name').fill('Ann');
   expect(await send(ann, 'owner', 'platform')).toEqual([0, 'platform', '2099-01-31']);
   expect(await send(bo, 'due', '')).toEqual([0, 'platform', undefined]);
   expect(await send(bo, 'due', '2099-02-01')).toEqual([0, 'platform', '2099-02-01']);

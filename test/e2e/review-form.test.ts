@@ -83,7 +83,7 @@ async function tick(page: Page, name: RegExp, choice: string, reason: string): P
 }
 
 async function save(page: Page, chair = 'Ada'): Promise<string> {
-  await page.getByLabel('Chair').fill(chair);
+  await page.getByLabel('Your name').fill(chair);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save answers')]);
   expect(await status(page)).toContain(`fallacies answer --import ~/Downloads/${download.suggestedFilename()}`);
   return readFileSync(await download.path(), 'utf8');
@@ -188,7 +188,7 @@ it('works by keyboard, saves nothing incomplete or undone, and prints the input'
   await page.keyboard.press('Backspace');
   expect(await status(page)).toBe('1 answer to save.');
   expect(await savedEntries(page)).toMatchObject([{ title: 'A race', severity: 'high' }]);
-  expect(await printed(page)).toMatch(/Risk · A race · high \(not yet recorded\)[^]+Chair: Ada[^]+High\s+A race/);
+  expect(await printed(page)).toMatch(/Risk · A race · high \(not yet recorded\)[^]+Answers by Ada[^]+High\s+A race/);
 });
 
 it('keeps input across reloads, tabs and changed code, and out of a repository of the same name', async () => {
@@ -248,7 +248,7 @@ it('answers a group at once, except for a place with its own answer', async () =
   await input(page, /^4 hotspots/, 'Severity').selectOption('high');
   await action(page, 'Mail is lost').getByLabel('Due').fill('2099-01-31');
   expect(await status(page)).toBe('4 answers to save.');
-  await page.getByLabel('Chair').fill('Ann');
+  await page.getByLabel('Your name').fill('Ann');
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save answers')]);
   const file = await download.path();
   await run(root, ['answer', '--import', file]);
@@ -354,7 +354,7 @@ it('shows and saves the input that 0.9.0 left in the browser', async () => {
   const stored = readFileSync(path.join(DEMO, '../compatibility/unsaved-0.9.0.json'), 'utf8');
   await page.evaluate(`localStorage.setItem('fallacies answers 1 ${identity.digest('hex').slice(0, 16)}', ${JSON.stringify(stored)})`);
   await page.reload();
-  expect(await page.getByLabel('Chair').inputValue()).toBe('Zoë');
+  expect(await page.getByLabel('Your name').inputValue()).toBe('Zoë');
   expect(await input(page, MEMORY, 'Reason').inputValue()).toBe('One replica');
   expect(await page.getByRole('checkbox', { checked: true }).count()).toBe(5);
   await expectWaiting(page, input(page, SWALLOWED, 'Reason'), 'Say why');

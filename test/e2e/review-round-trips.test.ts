@@ -114,7 +114,7 @@ it("lets another chair correct a place's risk and its Fine, and reopen the place
   await input(place, 'owner').fill('ops');
   await input(place, 'due').fill('2099-01-31');
   expect((await record()).reviewerRisks).toMatchObject([{ owner: 'ops', due: '2099-01-31' }]);
-  await page.getByLabel('Chair').fill('Bo');
+  await page.getByLabel('Your name').fill('Bo');
   await edit(place, 'Half done');
   expect((await record()).reviewerRisks).toMatchObject([{ what: 'Half done', owner: 'ops', number: 1 }]);
   await choose(place, 'Fine', 'A swep');
@@ -131,7 +131,7 @@ it('lets a second chair fix, accept, dismiss and lower the risks of one service'
   for (const title of ['One', 'Two', 'Three', 'Four']) await addRisk(title);
   const [fixed, accepted, dismissed, lowered] = (await record()).reviewerRisks.map(({ id }) => `risk ${id}`);
   expect((await review('billing')).reviewerRisks).toBeUndefined();
-  await page.getByLabel('Chair').fill('Bo');
+  await page.getByLabel('Your name').fill('Bo');
   await choose(fixed, 'Fixed');
   await choose(accepted, 'Accepted', 'Rare');
   await input(accepted, 'expires').fill('2001-01-31');

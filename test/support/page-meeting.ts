@@ -35,7 +35,7 @@ async function attend(browser: Browser, chair: string, root: string, built: bool
     await page.evaluate("for (const fold of document.querySelectorAll('details')) fold.open = true");
   };
   await open();
-  await page.getByLabel('Chair').fill(chair);
+  await page.getByLabel('Your name').fill(chair);
   return {
     root,
     home,

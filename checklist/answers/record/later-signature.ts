@@ -1,5 +1,6 @@
 /** A chair who gives or corrects their name after an import also signs the answers that are already recorded. */
 import { entryOf, type Entry } from './entries.ts';
+import { joinNames, namesIn } from './names.ts';
 import type { SavedAnswer } from './request.ts';
 import { coveringRiskOf } from './seen.ts';
 
@@ -37,11 +38,11 @@ function keySignedBy({ seen, title, outcome }: SavedAnswer, { section, values }:
 function renamed(entry: Entry, key: NameKey, former: string, name: string): Entry {
   const { section, id, values } = entry;
   const signers = values[key] === former ? [former] : (values[key]?.split(' and ') ?? []);
-  const others = values.alsoBy?.split(', ') ?? [];
+  const others = namesIn(values.alsoBy);
   if (![...signers, ...others].includes(former)) return entry;
   return entryOf(section, id, {
     ...values,
     [key]: [...new Set(signers.map((one) => (one === former ? name : one)))].join(' and '),
-    alsoBy: others.filter((one) => one !== former && one !== name).join(', '),
+    alsoBy: joinNames(others.filter((one) => one !== former && one !== name)),
   });
 }

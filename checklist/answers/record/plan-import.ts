@@ -187,7 +187,7 @@ export function planImport(
       }),
     );
     return (
-      [risk, ...covers].every(({ values }) => peopleOf(values).every((name) => by?.split(', ').includes(name))) &&
+      [risk, ...covers].every(({ values }) => peopleOf(values).every((name) => name === by)) &&
       (ownRisks.includes(risk) || written.some(({ subject, state }) => history?.wrote(subject, state))) &&
       !written.some(({ subject }) => history?.isTouchedByOthers(subject))
     );

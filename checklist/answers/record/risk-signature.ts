@@ -1,6 +1,7 @@
 /** Whose name a changed risk carries. */
 import type { EntryValues } from '../index.ts';
 import { entryOf, type Entry } from './entries.ts';
+import { joinNames, namesIn } from './names.ts';
 import { changedKeys, type Request } from './request.ts';
 
 interface Signing {
@@ -9,7 +10,7 @@ interface Signing {
 }
 
 export function peopleOf({ by, confirmedBy, outcomeBy, alsoBy }: EntryValues): readonly string[] {
-  return [by, confirmedBy, outcomeBy, alsoBy].flatMap((names) => names?.split(', ') ?? []);
+  return [by, confirmedBy, outcomeBy, ...namesIn(alsoBy)].filter((name): name is string => Boolean(name));
 }
 
 /** Whoever changes the judgement becomes its author. `alsoBy` keeps the names that would be lost. */
@@ -23,8 +24,8 @@ export function signedRisk(risk: Entry, before: readonly Entry[], request: Reque
   const isOfChair = before.some(({ section, values }) => section === 'imports' && values.by === earlier.by);
   if (!isJudged && !isOfChair) return risk;
   const signed: EntryValues = { ...risk.values, alsoBy: '', ...(isJudged && { by: signer, on: date, confirmedBy: '' }) };
-  const others = new Set([...peopleOf(earlier), ...peopleOf({ by: signer })].filter((name) => !peopleOf(signed).includes(name)));
-  return entryOf('risks', risk.id, { ...signed, alsoBy: [...others].join(', ') });
+  const others = new Set([...peopleOf(earlier), signer].filter((name) => !peopleOf(signed).includes(name)));
+  return entryOf('risks', risk.id, { ...signed, alsoBy: joinNames(others) });
 }
 
 /** A draft is signed when it is confirmed, and `--confirm` signs as `confirmedBy`. */

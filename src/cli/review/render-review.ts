@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import path from 'node:path';
 import { listedOn, verdictBases, type Review } from '../../../checklist/index.ts';
 import { citedHost } from '../../../checklist/citations/cited-host.ts';
+import { originOf } from '../../../checklist/evidence/index.ts';
 import { pageRecord, seenTokens } from '../../../checklist/answers/record/index.ts';
 import { walk } from '../../discover/index.ts';
 import { toHtml, toMarkdown, toMarkdownChecklist, toSummary } from '../../../checklist/render/index.ts';
@@ -40,7 +41,7 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
     case 'html': {
       const citations = cacheDirectory === undefined ? undefined : new CachedCitations(root, cacheDirectory);
       const form = {
-        identity: identityOf(review, root),
+        ...identitiesOf(review, root),
         seen: seenTokens(review, root, citations),
         record: pageRecord(review, root, citations),
         bases: verdictBases(review),
@@ -59,13 +60,14 @@ export async function renderReview(review: Review, options: RenderOptions, io: I
   }
 }
 
-/** The same at every commit. Without an address on a forge, only its folder tells a repository from a namesake. */
-function identityOf({ repository, service }: Review, root: string): string {
-  const home = repository.files?.replace(repository.commit ?? '', '') ?? root;
-  return createHash('sha256')
-    .update(JSON.stringify([home, repository.name, repository.package, service]))
-    .digest('hex')
-    .slice(0, 16);
+/** The same at every commit and in every clone. Without a remote, only its folder tells a repository from a namesake. */
+function identitiesOf({ repository, service }: Review, root: string): { readonly identity: string; readonly formerIdentity?: string } {
+  const hashOf = (home: string): string =>
+    hash('sha256', JSON.stringify([home, repository.name, repository.package, service])).slice(0, 16);
+  if (repository.files !== undefined) return { identity: hashOf(repository.files.replace(repository.commit ?? '', '')) };
+  const origin = originOf(root);
+  // Up to 0.20.0, a clone from any other host was known by its folder, and browsers hold answers under that key.
+  return origin === undefined ? { identity: hashOf(root) } : { identity: hashOf(origin), formerIdentity: hashOf(root) };
 }
 
 function filesOf(root: string): readonly string[] {

@@ -53,8 +53,16 @@ export function formFields(review: Review, sources: FormSources | undefined): Fi
   }
 
   const { commit, uncommitted = [] } = review.repository;
-  const dataOf = ({ identity, record: { receipts, statements, obstacles }, bases, listed, seen }: FormSources): PageData => ({
+  const dataOf = ({
     identity,
+    formerIdentity,
+    record: { receipts, statements, obstacles },
+    bases,
+    listed,
+    seen,
+  }: FormSources): PageData => ({
+    identity,
+    formerIdentity,
     page: {
       repository: review.repository.name,
       service: review.service,

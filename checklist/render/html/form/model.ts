@@ -52,6 +52,7 @@ export interface Recorded {
 
 export interface PageData extends Pick<PageRecord, 'receipts' | 'statements'> {
   readonly identity: string;
+  readonly formerIdentity?: string | undefined;
   readonly page: {
     readonly repository: string;
     readonly service: string | undefined;

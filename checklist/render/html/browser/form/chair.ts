@@ -4,14 +4,14 @@ import { sign } from './answers.ts';
 import { edits, state } from './storage.ts';
 import { fill } from './widgets.ts';
 
-const name = create('input', { type: 'text', autocomplete: 'name', placeholder: 'Your name signs the answers' });
+const name = create('input', { type: 'text', autocomplete: 'name', placeholder: 'It signs your answers' });
 const corrects = create('input', { type: 'checkbox' });
 const question = create('span', {});
 const correction = create('label', { className: 'correction' }, corrects, question);
 const printed = create('p', { className: 'paper' });
 
 export function placeChair(): void {
-  document.querySelector('#chair')?.append(create('label', {}, create('span', {}, 'Chair'), name), correction, printed);
+  document.querySelector('#chair')?.append(create('label', {}, create('span', {}, 'Your name'), name), correction, printed);
   name.addEventListener('input', () => sign(name.value));
   corrects.addEventListener('change', () => sign(state.by, corrects.checked ? state.signed : undefined));
 }
@@ -24,5 +24,5 @@ export function showChair(): void {
   const isRenamed = former !== '' && !['', former].includes(by.trim());
   correction.hidden = !isRenamed || ![...edits.values()].some(({ sent }) => sent);
   fill(question, `I am ${former}. Correct the name on my saved answers.`);
-  fill(printed, by && `Chair: ${by}`);
+  fill(printed, by && `Answers by ${by}`);
 }

@@ -11,7 +11,9 @@ const WITHOUT_ENTRY: Readonly<Partial<Record<Kind, Values>>> = { risk: { choice:
 /** `sender` is the browser, or the chair's name if it has saved nothing since 0.17.0. */
 export function fateOf(edit: Edit, sender: string): 'recorded' | 'in conflict' | 'pending' {
   const isImported = edit.savedAt !== undefined && lastImport(sender) >= edit.savedAt;
-  const isReceipted = receiptsOf(edit, sender).some(({ refused }) => refused?.every(({ id }) => id !== edit.id));
+  // The latest import decides: an answer that was recorded, then replaced by another person's and refused, is in conflict.
+  const latest = receiptsOf(edit, sender).findLast(({ refused }) => refused !== undefined);
+  const isReceipted = latest?.refused?.every(({ id }) => id !== edit.id) === true;
   if (isReceipted || isHeld(edit, isImported)) return 'recorded';
   return isImported ? 'in conflict' : 'pending';
 }

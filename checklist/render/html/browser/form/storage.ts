@@ -19,7 +19,12 @@ interface Stored {
   saved?: string | undefined;
 }
 
-export const STORAGE_KEY = `fallacies answers 1 ${data.identity}`;
+type Input = Partial<Stored & { edits: Record<string, Edit> }>;
+
+const keyFor = (identity: string): string => `fallacies answers 1 ${identity}`;
+const read = (key: string): Input => JSON.parse(localStorage.getItem(key) ?? '{}') as Input;
+
+export const STORAGE_KEY = keyFor(data.identity);
 
 export const state: Stored & { isStored: boolean } = { by: '', isStored: true };
 /** By the key of the field. */
@@ -30,7 +35,8 @@ export const refused = new Map<string, Edit>();
 
 export function load(): void {
   try {
-    const stored = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}') as Partial<Stored & { edits: Record<string, Edit> }>;
+    if (data.formerIdentity !== undefined) moveInputFrom(keyFor(data.formerIdentity));
+    const stored = read(STORAGE_KEY);
     const { by = '', signed, browser, file, saved } = stored;
     const formerly = signed === by.trim() && lastImport(browser ?? by) >= (saved ?? '') ? undefined : stored.formerly;
     edits.clear();
@@ -48,6 +54,23 @@ export function load(): void {
   } catch {
     state.isStored = false;
   }
+}
+
+/** Takes over what an earlier release's page stored. An edit of a field that already has one waits there until that one is recorded. */
+function moveInputFrom(key: string): void {
+  if (localStorage.getItem(key) === null) return;
+  const [former, current] = [read(key), read(STORAGE_KEY)];
+  const sender = former.browser ?? former.by ?? '';
+  const isUnused = current.browser === undefined && Object.keys(current.edits ?? {}).length === 0;
+  // The receipts of their files name another browser id, so beside other input they count as unsaved.
+  const open = Object.entries(former.edits ?? {})
+    .filter(([, edit]) => !isUnused && fateOf(edit, sender) !== 'recorded')
+    .map(([field, edit]) => [field, { ...edit, savedAt: undefined, savedAgain: undefined }] as const);
+  const waiting = open.filter(([field]) => field in (current.edits ?? {}));
+  const merged = isUnused ? former : { ...current, file: undefined, edits: { ...Object.fromEntries(open), ...current.edits } };
+  if (isUnused || waiting.length < open.length) localStorage.setItem(STORAGE_KEY, JSON.stringify(merged));
+  if (waiting.length === 0) localStorage.removeItem(key);
+  else localStorage.setItem(key, JSON.stringify({ ...former, edits: Object.fromEntries(waiting) }));
 }
 
 export function store(): void {
