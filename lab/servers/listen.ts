@@ -11,8 +11,8 @@ export interface LocalServer {
   readonly close: () => void;
 }
 
-/** Listens on a free port of 127.0.0.1 and hands each connection over. */
-export async function listen(serve: (socket: Socket) => void): Promise<LocalServer> {
+/** Listens on a free port of 127.0.0.1 and hands each connection over. After `close`, `reopen` listens on that port again. */
+export async function listen(serve: (socket: Socket) => void): Promise<LocalServer & { readonly reopen: () => void }> {
   const sockets = new Set<Socket>();
   let connections = 0;
   const server = createServer((socket) => {
@@ -36,6 +36,7 @@ export async function listen(serve: (socket: Socket) => void): Promise<LocalServ
       drop();
       server.close();
     },
+    reopen: () => void server.listen(port, '127.0.0.1'),
   };
 }
 

@@ -15,6 +15,9 @@ export interface Proxy {
   /** How many connections the client has opened. */
   readonly connections: () => number;
   readonly reset: () => void;
+  /** As if the server had stopped: its connections end, and its port is closed until `reopen`. */
+  readonly close: () => void;
+  readonly reopen: () => void;
   /** The open connections pass nothing from now on, and new ones work. */
   readonly killLinks: () => void;
 }
@@ -61,7 +64,7 @@ export async function startProxy(serverPort: number): Promise<Proxy> {
     if (link.held.length === 0 && link.server.destroyed) link.client.end();
   };
 
-  const { port, drop } = await listen((client) => {
+  const { port, drop, close, reopen } = await listen((client) => {
     connections += 1;
     if (mode.kind === 'refusing') {
       client.destroy();
@@ -99,6 +102,8 @@ export async function startProxy(serverPort: number): Promise<Proxy> {
     arrivals: () => arrivals,
     connections: () => connections,
     reset: drop,
+    close,
+    reopen,
     killLinks() {
       for (const link of links) link.state = 'dead';
     },

@@ -186,11 +186,10 @@ export const trials: Readonly<Record<TrialName, (subject: Subject) => Promise<Ou
     const { proxy, module, timeoutMs } = subject;
     // A command that is still on its way fails with the connection, whatever the timeout.
     await sleep(timeoutMs / 2);
-    proxy.become({ kind: 'refusing' });
-    proxy.reset();
+    proxy.close();
     await sleep(timeoutMs / 5);
     await Promise.all([watch(subject, module.read, 2), sleep(2 * timeoutMs)]);
-    proxy.become({ kind: 'healthy' });
+    proxy.reopen();
     await sleep(timeoutMs / 2);
     return laterCalls(subject);
   },
