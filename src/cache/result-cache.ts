@@ -71,6 +71,17 @@ export class ResultCache<Result> implements StageCache {
     this.flush();
   }
 
+  /** A value that was derived from the result and from `given`. It holds as long as all that this cache has read is unchanged. */
+  loadDerived(given: unknown): unknown {
+    const stored = this.#find(digest(this.#key + JSON.stringify(given)));
+    return stored && valueOf(stored);
+  }
+
+  saveDerived(given: unknown, value: unknown): void {
+    this.#unwritten.push({ key: digest(this.#key + JSON.stringify(given)), inputs: this.#recorder.inputs(), value });
+    this.flush();
+  }
+
   flush(): void {
     const entries = this.#unwritten.splice(0);
     this.#attempt(() => {

@@ -19,6 +19,11 @@ const NAMES = fc.record({
   padding: fc.constantFrom('', '\n\n', '// A note.\nexport const port = 80;\n'),
 });
 
+const PROJECT = {
+  'package.json': JSON.stringify({ dependencies: DEPENDENCIES, workspaces: ['src/*'] }),
+  'jsconfig.json': JSON.stringify({ compilerOptions: { paths: { '@app/*': ['./src/*'] } } }),
+};
+
 interface Case extends ReturnType<Edit> {
   /** Also its folder. */
   readonly name: string;
@@ -41,7 +46,7 @@ const filesOf = (cases: readonly Case[], side: 'before' | 'after'): Record<strin
   Object.fromEntries(cases.flatMap((one) => Object.entries(one[side]).map(([file, text]) => [`src/${one.name}/${file}`, text])));
 
 async function edited(cases: readonly Case[], flags: readonly string[]): Promise<string> {
-  const root = commitAll(scratch({ 'package.json': JSON.stringify({ dependencies: DEPENDENCIES }), ...filesOf(cases, 'before') }));
+  const root = commitAll(scratch({ ...PROJECT, ...filesOf(cases, 'before') }));
   await fallacies(root, 'baseline', ...flags);
   for (const file of Object.keys(filesOf(cases, 'before'))) rmSync(path.join(root, file));
   for (const [file, text] of Object.entries(filesOf(cases, 'after'))) write(root, file, text);
@@ -89,6 +94,44 @@ describe.each([
     expect(checked).not.toEqual([]);
     expect(linted.sort()).toEqual(checked.sort());
   });
+});
+
+/** Each rewrites the imports between the files of a case, and adds what the new form needs. */
+const IMPORT_FORMS = {
+  'an alias': (name, files) => withSpecifiers(files, (file) => `@app/${name}/${file}`),
+  'a workspace package': (name, files) => ({
+    ...withSpecifiers(files, (file) => `@cases/${name.toLowerCase()}/${file}`),
+    'package.json': JSON.stringify({ name: `@cases/${name.toLowerCase()}`, dependencies: DEPENDENCIES }),
+  }),
+  'export *': (_name, files) => ({
+    ...withSpecifiers(files, (file) => `./all-of-${file}`),
+    ...Object.fromEntries(Object.entries(files).map(([file, text]) => [`all-of-${file}`, barrelOf(file, text)])),
+  }),
+};
+const withSpecifiers = (files, specifierOf) =>
+  Object.fromEntries(
+    Object.entries(files).map(([file, text]) => [file, text.replaceAll(/from '\.\/([^']+)'/g, (_, to) => `from '${specifierOf(to)}'`)]),
+  );
+const barrelOf = (file, text) =>
+  `export * from './${file}';\n${text.includes('export default') ? `export { default } from './${file}';\n` : ''}`;
+
+it.each(Object.entries(IMPORT_FORMS))('an extraction through %s is judged as one through a path', async (_form, rewrite) => {
+  const cases = (await casesOf(PLACE_TAKERS, 1))
+    .filter(({ after }) => Object.values(after).some((text) => text.includes("from './")))
+    .map((one) => ({ ...one, before: rewrite(one.name, one.before), after: rewrite(one.name, one.after) }));
+  const rules = ['require-timeout', 'require-jitter', 'require-idempotency-key'].flatMap((id) => ['--rule', id]);
+  const root = await edited(cases, rules);
+  expect(cases.length).toBeGreaterThan(15);
+  for (const gate of [[], SINCE]) {
+    const { findings } = await checkJson(root, ...rules, ...gate);
+    expect(foldersOf(findings.map(({ location }) => location.path)), gate.join(' ')).toEqual(expected(cases, gate === SINCE));
+  }
+  const linter = new Linter({ cwd: root });
+  const config = [plugin.configs.parser, plugin.configs.check];
+  const linted = Object.entries(filesOf(cases, 'after'))
+    .filter(([file]) => file.endsWith('.js'))
+    .flatMap(([file, text]) => linter.verify(text, config, path.join(root, file)).map(() => file));
+  expect(linted.sort()).toEqual((await checkJson(root)).findings.map(({ location }) => location.path).sort());
 });
 
 it('an edited hotspot is not new, and an added one is', async () => {

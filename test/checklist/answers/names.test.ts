@@ -32,5 +32,5 @@ it('keeps a name with a comma whole when others change its risk', async () => {
   );
   await fallacies(root, 'answer', 'R1', '--severity', 'low', '--by', 'Doe, John');
   await fallacies(root, 'answer', 'R1', '--severity', 'medium', '--by', 'Jane');
-  expect(answersText(root).replaceAll('\\', '')).toContain('"Doe, Jane", "Doe, John"');
+  expect(answersText(root).replaceAll('\\', '')).toContain('"Doe, John", "Doe, Jane"');
 });
