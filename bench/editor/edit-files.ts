@@ -62,6 +62,8 @@ export async function saveWithCall(server: LanguageServer, root: string, file: s
   let reported = false;
   const save = await cost(server, async () => {
     await document.notify('didSave');
+    // VS Code starts no lint on a save, so its cost falls on the next keystroke.
+    await document.change(`${text} `);
     const lastLine = text.split('\n').length - 1;
     reported = (await document.diagnostics()).some(
       ({ code, range }) => code === 'fallacies/require-timeout' && range.start.line === lastLine,

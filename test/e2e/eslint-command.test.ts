@@ -109,6 +109,17 @@ describe.each(['eslint8', 'eslint9', 'eslint'] as const)('the command of %s', (l
     expect(status).toBe(1);
     expect(messages.at(-1)?.message).toContain('src/routes/fallacies.config.json:1');
   });
+
+  it.each([
+    ['check', { 'fallacies.config.json': '{ "##[error]": 1 }' }, {}, String.raw`#\u0023[error]`],
+    ['editor', { 'fallacies-baseline.json': '{' }, {}, 'fallacies-baseline.json:1'],
+    ['recommended', {}, { 'fallacies/fail-on': 'error' }, 'must be one of'],
+  ])('exits with 2 under configs.%s for %j and the settings %j', (name, files, settings, message) => {
+    root = layOut({ ...service, ...files, 'eslint.config.js': configWith({ settings }).replace('recommended', name) });
+    const command = [path.join(ESLINT_FOLDERS[linter], 'bin/eslint.js'), 'src/http.js'];
+    const { status, stderr } = spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
+    expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
+  });
 });
 
 describe('the record of what each result read, which only a save needs', () => {

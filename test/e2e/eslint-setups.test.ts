@@ -20,7 +20,7 @@ function block(page: string, language: string, part: string): string {
   return found;
 }
 
-const STAND_ALONE = block('../README.md', 'js', 'fallacies.configs.check');
+const STAND_ALONE = block('../README.md', 'js', 'fallacies.configs.editor');
 const README_OF_0_18 = `import fallacies from 'fallacies';
 import tseslint from 'typescript-eslint';
 

@@ -103,6 +103,34 @@ describe.each(['eslint9', 'eslint'] as const)('the ESLint language server with %
     expect(await editor.problems()).toEqual([]);
   });
 
+  it.each([
+    ['fallacies.config.json', '{ "rules": { "require-jiter": "off" } }'],
+    ['fallacies-baseline.json', '<<<<<<< HEAD\n{}\n=======\n{}\n>>>>>>> other\n'],
+  ])("shows one error for a broken %s, beside the user's own rules", async (file, broken) => {
+    const text = "\nexport const load = (id) => id == 1 && fetch('https://stock.example/items');\n";
+    const config = CONFIG.replace('fallacies.configs.recommended', "{ rules: { eqeqeq: 'error' } }, fallacies.configs.editor");
+    const root = install({ 'package.json': '{}', 'load.ts': text, 'eslint.config.mjs': config });
+    const editor = await openInEditor(root, 'load.ts', text);
+    expect(await editor.problems()).toEqual(['2 eqeqeq', '2 fallacies/require-timeout']);
+    writeFileSync(path.join(root, file), broken);
+    await editor.change(`${text} `);
+    expect(await editor.problems()).toEqual(['1 fallacies/fails-check', '2 eqeqeq']);
+  });
+
+  it('offers and applies a quick fix with no save, where only another file proves the finding', async () => {
+    const client = `import { S3Client } from '@aws-sdk/client-s3';\nexport const open = () => new S3Client({ region: 'eu-west-1' });\n`;
+    const caller = `import { DeleteObjectCommand } from '@aws-sdk/client-s3';
+      import { open } from './client';
+      export const remove = (Key) => open().send(new DeleteObjectCommand({ Bucket: 'files', Key }));`;
+    const manifest = '{ "dependencies": { "@aws-sdk/client-s3": "^3.900.0" } }';
+    const root = install({ 'package.json': manifest, 'client.ts': client, 'caller.ts': caller, 'eslint.config.mjs': CONFIG });
+    const editor = await openInEditor(root, 'client.ts', client);
+    await editor.change(`// A note.\n${client}`);
+    expect(await editor.problems()).toEqual(['3 fallacies/require-timeout']);
+    expect(await editor.applyQuickFix('fallacies/require-timeout')).toContain('Timeout');
+    expect(await editor.problems()).toEqual([]);
+  });
+
   it('reports on open, follows an edit, applies a quick fix and sees a save', async () => {
     const root = install({ ...checkoutService, 'eslint.config.mjs': CONFIG });
     const editor = await openInEditor(root, 'src/checkout.ts', CHECKOUT);
@@ -115,6 +143,7 @@ describe.each(['eslint9', 'eslint'] as const)('the ESLint language server with %
     expect(await editor.problems()).toEqual(['12 fallacies/no-remote-call-in-transaction']);
 
     writeFileSync(path.join(root, 'src/payments.ts'), PAYMENTS.replace(/await fetch.*/, ''));
+    await editor.change(CHECKOUT);
     expect(await editor.problems()).toEqual([]);
   });
 });

@@ -54,8 +54,9 @@ export const load = () => fetch(base);
     expect(stderr).toBe('');
     const results = Object.entries(JSON.parse(stdout) as Record<string, { messages: Linter.LintMessage[]; output?: string }>);
     expect(results).toHaveLength(7);
+    const cure = 'In VS Code, set "eslint.runtime" to the path of Node 26, and then reload the window.';
     for (const [name, { messages, output }] of results) {
-      const ours = { line: 1, severity: 2, message: `fallacies did not check this file: ${problem}` };
+      const ours = { line: 1, severity: 2, message: `fallacies did not check this file: ${problem} ${cure}` };
       // Under our parser, other rules never report.
       const theirs = name === 'parser' ? [] : [{ line: 3, ruleId: 'no-restricted-globals' }];
       expect(messages, name).toMatchObject([ours, ...theirs]);

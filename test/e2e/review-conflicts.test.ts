@@ -169,7 +169,8 @@ it('does not undo a second Reopen with the dismissal that was kept after the fir
   await byAnn('--remove');
   await bo.page.getByRole('button', { name: 'Close' }).click();
   for (const file of [kept, await bo.save()]) expect([(await bo.run(file)).code, (await bo.review()).triage]).toEqual([1, undefined]);
-  await expectSettled(bo);
+  await bo.open();
+  expect(await bo.page.innerText('#conflicts')).toContain('The mesh');
 });
 
 it('hands back the second of two reasons that one person gives for the same place', async () => {
@@ -249,8 +250,8 @@ it("takes the files of two browsers for two people's, although both give one nam
 
 it('keeps an answer that one import recorded, and a later one refused', async () => {
   const { ann, bo } = await twoPeople();
-  await choose(ann.page, 'dismissal', 'Dismiss', 'A proxy');
-  await choose(bo.page, 'dismissal', 'Dismiss', 'A sidecar');
+  await choose(ann.page, 'dismiss dismiss:no-timeout', 'Dismiss', 'A proxy');
+  await choose(bo.page, 'dismiss dismiss:no-timeout', 'Dismiss', 'A sidecar');
   for (const person of [ann, bo]) await person.run(await person.save());
   await bo.open();
   await bo.page.locator('#conflicts').getByRole('button', { name: 'Keep mine' }).click();

@@ -3,6 +3,7 @@ import path from 'node:path';
 import parser from '@typescript-eslint/parser';
 import { Linter } from 'eslint';
 import { expect, it } from 'vitest';
+import { messageFor } from '../../src/eslint/brief.ts';
 import plugin from '../../src/eslint/index.ts';
 import { checkJson, fallacies } from '../support/real-cli.ts';
 import { scratch } from '../support/scratch.ts';
@@ -50,12 +51,12 @@ it("points to the rule's page from a file that the command line does not read", 
 });
 
 it('counts the words that the gate adds', () => {
-  const call = "export const load = () => fetch('https://stock.example/a');";
-  const [plain] = lint(service({ 'main.js': call }), 'main.js', plugin.configs.check);
-  const [framed] = lint(service({ 'main.js': `/* eslint-disable */\n${call}` }), 'main.js', plugin.configs.check);
-  expect(plain.message).toContain('AbortSignal.timeout');
-  expect(framed.message).toMatch(/^Line 2: `fetch` has no timeout\. .*main\.js:2`\. To accept/);
-  expect(wordCount(framed.message)).toBeLessThanOrEqual(45);
+  const brief = { head: 'It hangs.', endings: ['Fix '.repeat(65).trim(), 'See more.'] };
+  expect(messageFor(brief)).toContain('Fix');
+  expect(messageFor(brief, 'Line 2: {{message}} Name its rule.')).toBe('It hangs. See more.');
+  const call = "/* eslint-disable */\nexport const load = () => fetch('https://stock.example/a');";
+  const [framed] = lint(service({ 'main.js': call }), 'main.js', plugin.configs.check);
+  expect(wordCount(framed.message)).toBeLessThanOrEqual(70);
 });
 
 it('fits the findings and hotspots of the demo', { timeout: 120_000 }, () => {
@@ -64,6 +65,6 @@ it('fits the findings and hotspots of the demo', { timeout: 120_000 }, () => {
   const sources = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
   const messages = sources.flatMap((name) => lint(root, name, plugin.configs.editor));
   expect(messages.map(({ ruleId }) => ruleId)).toContain('fallacies/hotspots');
-  expect(messages.filter(({ message }) => wordCount(message) > 45)).toEqual([]);
+  expect(messages.filter(({ message }) => wordCount(message) > 70)).toEqual([]);
   expect(messages.flatMap(({ suggestions = [] }) => suggestions).filter(({ desc }) => wordCount(desc) > 15)).toEqual([]);
 });

@@ -44,10 +44,9 @@ function lintWith(files: Readonly<Record<string, string>>, config: Linter.Config
   return new Linter({ cwd: root }).verify(LIMITED, [config], path.join(root, 'a.js'));
 }
 
-it('escapes a CI command in broken settings, as a message and as an exception', () => {
+it('escapes a CI command in broken settings', () => {
   const files = { 'fallacies.config.json': '{ "##[error]": 1 }' };
   expect(lintWith(files, plugin.configs.recommended)[0].message).toContain(String.raw`#\u0023[error]`);
-  expect(() => lintWith(files, plugin.configs.check)).toThrow(String.raw`#\u0023[error]`);
 });
 
 it.each([

@@ -77,17 +77,20 @@ describe.each([
   const text = 'debugger;\nexport const a = (url) => fetch(url);';
   const files = { [file]: broken, 'a.js': text };
 
-  it.each(['editor', 'recommended', 'all'] as const)('configs.%s gives one error until it is mended, and other rules go on', (name) => {
-    const { root, messages, lint } = open(files, plugin.configs[name], {
-      rules: { 'no-debugger': 'error', 'fallacies/hotspots': 'warn' },
-    });
-    expect(messages('a.js', text)).toMatchObject([
-      { line: 1, severity: 2, message: expect.stringContaining(`${file}:1: `) as unknown },
-      { ruleId: 'no-debugger' },
-    ]);
-    rmSync(path.join(root, file));
-    expect(lint('a.js', text)).toEqual(['1 no-debugger', ...FOUND]);
-  });
+  it.each(['editor', 'check', 'recommended', 'all'] as const)(
+    'configs.%s gives one error until it is mended, and other rules go on',
+    (name) => {
+      const { root, messages, lint } = open(files, plugin.configs[name], {
+        rules: { 'no-debugger': 'error', 'fallacies/hotspots': 'warn' },
+      });
+      expect(messages('a.js', text)).toMatchObject([
+        { line: 1, severity: 2, message: expect.stringContaining(`${file}:1: `) as unknown },
+        { ruleId: 'no-debugger' },
+      ]);
+      rmSync(path.join(root, file));
+      expect(lint('a.js', text)).toEqual(['1 no-debugger', ...FOUND]);
+    },
+  );
 
   it('--fix keeps disable comments', () => {
     const disabled = `/* eslint-disable fallacies/hotspots */\n${text} // eslint-disable-line fallacies/require-timeout`;
@@ -96,9 +99,5 @@ describe.each([
 
   it('a comment that disables all rules does not hide the error', () => {
     expect(open(files, plugin.configs.editor).messages('a.js', `/* eslint-disable */\n${text}`)).toMatchObject([{ severity: 2 }]);
-  });
-
-  it('configs.check throws', () => {
-    expect(() => open(files, plugin.configs.check).lint('a.js', text)).toThrow(`${file}:1: `);
   });
 });

@@ -72,11 +72,11 @@ describe('a finding', () => {
     expect(places(lint(text, 'a.ts', { files: { 'fallacies.config.json': JSON.stringify({ clients }) } }))).toEqual(reported);
     expect(places(lint(text, 'a.ts', { settings: { fallacies: { clients } } }))).toEqual(reported);
     expect(places(lint(text))).toEqual([]);
-    expect(() =>
+    expect(
       lint(text, 'a.ts', {
         settings: { fallacies: { clients: [{ module: '@acme/http', export: 'getJson', is: 'lock', effect: 'read' }] } },
-      }),
-    ).toThrow(/clients\[0\]\.effect does not apply to a lock/);
+      })[0].message,
+    ).toMatch(/clients\[0\]\.effect does not apply to a lock/);
   });
 
   it('is reported at a call of an injected client only if other calls pass it a timeout', () => {
@@ -185,7 +185,7 @@ describe('options', () => {
     expect(lint(CALL, 'charge.ts', { files: { 'fallacies.config.json': '{ "rule": 1 }' } })[0]?.message).toMatch(
       /fallacies\.config\.json:1: /,
     );
-    expect(() => lint(CALL, 'charge.ts', { settings: { fallacies: { rule: 1 } } })).toThrow(/settings\.fallacies: /);
+    expect(lint(CALL, 'charge.ts', { settings: { fallacies: { rule: 1 } } })[0].message).toMatch(/settings\.fallacies: /);
   });
 });
 
