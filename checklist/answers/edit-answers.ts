@@ -1,8 +1,8 @@
 /** Applies edits to the text of an answers file, and reads the result back to check that nothing else changed. */
 import { isDeepStrictEqual } from 'node:util';
 import type { AnswersFile } from '../model/review.ts';
-import { InputError } from '../../src/base/input-error.ts';
 import type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
+import { EntryFaults } from './entry-faults.ts';
 import { riskIdOf } from './ids.ts';
 import { ENTRY_KEYS, keysOf } from './keys.ts';
 import { parseAnswers, parseValidAnswers } from './parse-answers.ts';
@@ -16,7 +16,7 @@ import { lineEndingOf, YamlEditor } from './yaml-editor.ts';
 import type { Path, YamlSource } from './yaml-source.ts';
 
 /** An edit, resolved against the entries of the file. */
-interface Change extends Pick<StoredEntry, 'section' | 'id' | 'covers'> {
+interface Change extends Pick<StoredEntry, 'section' | 'id' | 'covers'>, Pick<EntryEdit, 'origin'> {
   readonly previous: StoredEntry | undefined;
   /** The entries that now cover any of its ids. */
   readonly replaced: readonly StoredEntry[];
@@ -30,12 +30,10 @@ interface Revision {
   readonly file: AnswersFile;
 }
 
-/** The text after the edits. Empty text starts a new file. Throws an `InputError` if an edit is refused. */
-export function editAnswers(name: string, text: string, edits: readonly EntryEdit[]): string {
-  return [...editInSteps(name, text, edits)].at(-1) ?? text;
-}
-
-/** Yields the text after each step. A step applies a run of edits that concern different entries. */
+/**
+ * Yields the text after each step. A step applies a run of edits that concern different entries.
+ * Empty text starts a new file. Throws an `InputError` if an edit is refused.
+ */
 export function* editInSteps(name: string, text: string, edits: readonly EntryEdit[]): Generator<string> {
   let revision: Revision = { text, file: parseValidAnswers(name, text) };
   for (let done = 0; done < edits.length;) {
@@ -52,7 +50,7 @@ function independentChanges(file: AnswersFile, edits: readonly EntryEdit[]): rea
   const entries = new Map(storedEntries(file).flatMap((entry) => entry.covers.map((id) => [`${entry.section} ${id}`, entry] as const)));
   const touched = new Set<string>();
   const changes: Change[] = [];
-  for (const { action, section, id, values = {}, retires = [] } of edits) {
+  for (const { action, section, id, values = {}, retires = [], origin } of edits) {
     const previous = entries.get(`${section} ${id}`);
     const removed = previous?.id === id ? previous.covers : [id];
     const covers = action === 'remove' ? removed : [...new Set([id, ...(values.also ?? [])])];
@@ -60,7 +58,7 @@ function independentChanges(file: AnswersFile, edits: readonly EntryEdit[]): rea
     const keys = [...covers, ...replaced.flatMap((entry) => entry.covers)].map((one) => `${section} ${one}`);
     if (keys.some((key) => touched.has(key))) break;
     for (const key of keys) touched.add(key);
-    changes.push({ section, id, covers, previous, replaced, retires, values: action === 'remove' ? undefined : values });
+    changes.push({ section, id, covers, previous, replaced, retires, origin, values: action === 'remove' ? undefined : values });
   }
   return changes;
 }
@@ -81,9 +79,10 @@ function applyAll(name: string, { text, file }: Revision, changes: readonly Chan
   return { revision: { text: editor.text, file: result.file }, count: changes.length };
 }
 
-function refuse(name: string, { id, previous, values }: Change, reason: string | undefined): void {
+function refuse(name: string, { id, previous, values, origin }: Change, reason: string | undefined): void {
   if (reason === undefined) return;
-  throw new InputError(`${previous ? `${name}:${previous.line}` : name}: cannot ${values ? 'record' : 'remove'} '${id}': ${reason}`);
+  const message = `${previous ? `${name}:${previous.line}` : name}: cannot ${values ? 'record' : 'remove'} '${id}': ${reason}`;
+  throw new EntryFaults(message, [{ origin, reason: message }]);
 }
 
 /** A file without keys keeps its comments and gains the version. */

@@ -51,4 +51,6 @@ export interface EntryEdit {
   readonly values?: EntryValues;
   /** The numbers that this existing entry gives up, and that no other may take. */
   readonly retires?: readonly number[];
+  /** The saved answer that gives rise to it, for `EntryFaults`. */
+  readonly origin?: { readonly section: Section; readonly ids: readonly string[] } | undefined;
 }

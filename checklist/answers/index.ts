@@ -1,4 +1,4 @@
-export { editAnswers, editInSteps } from './edit-answers.ts';
+export { editInSteps } from './edit-answers.ts';
 export { parseValidAnswers, RATINGS, SIZES, VERDICTS } from './parse-answers.ts';
 export { answersTemplate, unansweredItems } from './template.ts';
 export type { EntryEdit, EntryValues, Section } from './entry-edit.ts';
@@ -25,3 +25,4 @@ export { outcomeProblems } from './parse-outcome.ts';
 export { usedByOf, type UsePair } from './used-by.ts';
 export { hunksBetween } from './hunks.ts';
 export { ANSWERS_FILE, ANSWERS_FILES, checkYamlLimits, findAnswersFile, readAnswers, readAnswersText } from './answers-file.ts';
+export { EntryFaults, type EntryFault } from './entry-faults.ts';

@@ -69,7 +69,7 @@ function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, purpose, attempts, stored } = retry;
   if (stored !== undefined) return judgeStored(retry, stored);
   if (retry.loopback === true) return notApplicable(location, 'it calls only this machine');
-  if (retry.failover === true) return notApplicable(location, 'each attempt takes the next key');
+  if (retry.failover === true) return notApplicable(location, 'each attempt takes the next API key, so it is a failover');
   const exemption = exemptPurposes[purpose];
   if (exemption !== undefined) return notApplicable(location, exemption);
   if (purpose === 'local-conflict' && attempts.kind === 'endless')

@@ -57,11 +57,12 @@ function judgeWithStarters(retry: RetryConstruct): readonly SiteVerdict<MessageI
   ];
 }
 
+/** A retry is reported if its delay is seen to have no random part, unless its attempts are too few or too far apart to pile up. */
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, delay, jitter, stored } = retry;
   if (stored !== undefined) return doubtedVerdict(retry, 'require-jitter') ?? judgeStoredJitter(retry, stored);
   if (retry.loopback === true) return notApplicable(location, 'it calls only this machine');
-  if (retry.failover === true) return notApplicable(location, 'each attempt takes the next key');
+  if (retry.failover === true) return notApplicable(location, 'each attempt takes the next API key, so it is a failover');
   if (delay.kind === 'none') return notApplicable(location, 'there is no delay to randomise; see require-backoff');
   const fewAttempts = whyFewEnough(retry);
   if (fewAttempts !== undefined) return holds(location, fewAttempts);

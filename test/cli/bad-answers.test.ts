@@ -110,3 +110,11 @@ it('records every text that the page lets pass, and no other', { timeout: 600_00
     endOnFailure: true,
   });
 });
+
+it('leaves out an added risk that only the batch refuses, and keeps a second one', async () => {
+  const root = placesProject();
+  const file = (await pageOf(root)).fileOf({ [ADDED]: { title: 'No runbook', outcome: 'fixed', expires: '2099-01-31' } });
+  file.entries.push({ id: 'added-g3-5e6f7a8b', seen: file.entries[0].seen, title: 'No backup' });
+  const { code, stdout } = await answerBatch(root, file);
+  expect([code, stdout.match(/Not recorded/g).length, answersText(root).includes('No backup')]).toEqual([1, 1, true]);
+});

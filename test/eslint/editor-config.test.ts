@@ -62,8 +62,9 @@ it.each([
 
 it('a disable comment for fails-check silences nothing, and the error names the rule to disable', () => {
   const settings = { 'fallacies.config.json': '{ "rules": { "no-wall-clock-duration": "error" } }' };
-  expect(lint(`// eslint-disable-next-line fallacies/fails-check\n${WAIT}`, [check], settings)).toMatchObject([
-    { severity: 2, message: expect.stringContaining('name fallacies/no-wall-clock-duration in the eslint-disable comment') },
+  const messages = lint(`// eslint-disable-next-line fallacies/fails-check\n${WAIT}`, [check], settings);
+  expect(messages.filter(({ severity }) => severity === 2)).toMatchObject([
+    { message: expect.stringContaining('name fallacies/no-wall-clock-duration in the eslint-disable comment') },
   ]);
 });
 

@@ -1,7 +1,8 @@
 /** The steps of `answer` that decide what the file holds, for properties that take hundreds of them. */
 import type { Review } from '../../checklist/index.ts';
 import type { FileContext } from '../../rules/shared/core/finding.ts';
-import { parseValidAnswers, editAnswers, storedEntries } from '../../checklist/answers/index.ts';
+import { parseValidAnswers, storedEntries } from '../../checklist/answers/index.ts';
+import { editAnswers } from './edit-answers.ts';
 import {
   changeRecord,
   needsAnalysis,

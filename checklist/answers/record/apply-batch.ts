@@ -8,9 +8,10 @@ import { keyOf, type Entry } from './entries.ts';
 import { withKeptStates } from './kept-states.ts';
 import { Numbering } from './numbering.ts';
 import { resolvePlaces } from './place-requests.ts';
-import { mapEntries, type Malformed, type Request } from './request.ts';
+import { mapEntries, originOf, type Malformed, type Request } from './request.ts';
 import { withReviewedState } from './reviewed-state.ts';
 import { RiskLinks } from './risk-links.ts';
+import type { Seen } from './seen.ts';
 import { printedId } from '../../../src/base/short-id.ts';
 
 const NEAREST_IDS = 3;
@@ -23,6 +24,8 @@ interface Applied {
 interface AppliedBatch extends Applied {
   /** The numbers that entries gave up, by `keyOf`. */
   readonly retired: ReadonlyMap<string, readonly number[]>;
+  /** The saved answer that changed each entry, by `keyOf`. */
+  readonly origins: ReadonlyMap<string, Seen | undefined>;
 }
 
 export function applyBatch(
@@ -35,17 +38,20 @@ export function applyBatch(
   const { requests } = numbering;
   const riskIds = knownRiskIds(before, requests, context);
   const entries = new Map(before.map((entry) => [keyOf(entry), entry]));
-  const steps = mapEntries(requests, (request) => {
-    if ('error' in request) throw request.error;
-    // The confirmation of a shown entry concerns no other, so confirming all drafts takes linear time.
-    const shown = request.confirm && request.shown && entries.get(keyOf(request.shown));
-    const concerned = shown ? [shown] : [...entries.values()];
-    const applied = applyWhole(concerned, request, riskIds, context);
-    const remaining = new Set(applied.entries);
-    for (const entry of concerned) if (!remaining.has(entry)) entries.delete(keyOf(entry));
-    for (const entry of applied.entries) entries.set(keyOf(entry), entry);
-    return { request, changes: applied.changes };
-  });
+  const steps = mapEntries(
+    requests.map((request) => ({ request })),
+    ({ request }) => {
+      if ('error' in request) throw request.error;
+      // The confirmation of a shown entry concerns no other, so confirming all drafts takes linear time.
+      const shown = request.confirm && request.shown && entries.get(keyOf(request.shown));
+      const concerned = shown ? [shown] : [...entries.values()];
+      const applied = applyWhole(concerned, request, riskIds, context);
+      const remaining = new Set(applied.entries);
+      for (const entry of concerned) if (!remaining.has(entry)) entries.delete(keyOf(entry));
+      for (const entry of applied.entries) entries.set(keyOf(entry), entry);
+      return { request, changes: applied.changes };
+    },
+  );
   const links = new RiskLinks(before, [...entries.values()], context, (entry) => numbering.labelOf(entry) ?? entry.id);
   const changes = mapEntries(steps, (step) =>
     step.changes.map((change) => ({
@@ -64,6 +70,7 @@ export function applyBatch(
     entries: withReviewedState(before, after, steps, ofScope(context)),
     changes: changes.flat(),
     retired: numbering.retiredBy(after),
+    origins: new Map(steps.flatMap((step) => step.changes.map(({ entry }) => [keyOf(entry), originOf(step.request)] as const))),
   };
 }
 

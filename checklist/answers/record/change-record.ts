@@ -27,10 +27,11 @@ export function changeRecord(file: AnswersFile, planFor: (entries: readonly Entr
   const { moves, context: today } = findDisplaced(before, context);
   const requests = plan.requests.map((request) => ('error' in request ? request : refiledRequest(request, moves)));
   const stored = before.map((entry) => refiled(entry, moves));
-  const { entries, changes, retired } = applyBatch(stored, requests, today, file.retired);
+  const { entries, changes, retired, origins } = applyBatch(stored, requests, today, file.retired);
   const edits = editsBetween(before, plan.finish?.(entries) ?? entries).map((edit) => ({
     ...edit,
     retires: retired.get(keyOf(edit)) ?? [],
+    origin: origins.get(keyOf(edit)),
   }));
   return { requests: plan.requests, changes, edits: inFile(edits, service) };
 }

@@ -10,7 +10,7 @@ import { parseTyped, type CodeBase } from './cited-places.ts';
 import { coveredProblems, type CoveredProblem } from './covered-problems.ts';
 import { recordedIds, type Entry } from './entries.ts';
 import { findAtLine } from './line-ids.ts';
-import type { Malformed, Request } from './request.ts';
+import { originOf, type Malformed, type Request } from './request.ts';
 import { hasConfirmedOutcome } from './risk-outcome.ts';
 import { findHotspot, hasChosenId, isLine, ownPlaces, type Subject } from './subjects.ts';
 
@@ -63,7 +63,7 @@ export function resolvePlaces(
       };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      return { error, ids: [] };
+      return { error, ids: [], origin: originOf(request) };
     }
   });
 }

@@ -1,4 +1,5 @@
 /** What the user asks to record. Flags, JSON and prompts all produce a `Request`. */
+import { EntryFaults, type EntryFault } from '../entry-faults.ts';
 import { InputError } from '../../../src/base/input-error.ts';
 import { TITLED_SECTIONS, type EntryValues, type Section, type TitledSection } from '../index.ts';
 import type { Entry as StoredEntry } from './entries.ts';
@@ -26,6 +27,8 @@ export interface Request extends Omit<EntryValues, 'places' | 'also'> {
   readonly shown?: StoredEntry | undefined;
   /** Of an answer that was saved from the HTML page: its subject, and the code that it is about. */
   readonly seen?: Seen | undefined;
+  /** Of a request that follows from a saved answer to another subject: the `seen` of that answer. */
+  readonly origin?: Seen | undefined;
   /** Of a risk: the ids of the places that it also covers. */
   readonly covers?: readonly string[];
   /** Of a risk at a place: the id of the risk that was raised there, which takes these values. */
@@ -54,6 +57,11 @@ export interface Malformed {
   readonly error: InputError;
   /** Its id, which a decision of the same batch may name. */
   readonly ids: readonly string[];
+  readonly origin?: Seen | undefined;
+}
+
+export function originOf(request: Request | Malformed): Seen | undefined {
+  return request.origin ?? ('error' in request ? undefined : request.seen);
 }
 
 /** The flags whose name differs from their key in the file, by that key. */
@@ -98,6 +106,7 @@ export function changedKeys(request: Request): readonly string[] {
         'section',
         'shown',
         'seen',
+        'origin',
         'covers',
         'corrects',
         'replaces',
@@ -110,18 +119,22 @@ export function changedKeys(request: Request): readonly string[] {
   );
 }
 
-/** Maps every entry, then throws one error that numbers all those that were refused. */
-export function mapEntries<Entry, Result>(entries: readonly Entry[], map: (entry: Entry) => Result): readonly Result[] {
+/** Maps every step, then throws one error with the faults of all those that were refused. */
+export function mapEntries<Step extends { readonly request: Request | Malformed }, Result>(
+  steps: readonly Step[],
+  map: (step: Step) => Result,
+): readonly Result[] {
   const results: Result[] = [];
-  const problems: string[] = [];
-  for (const [index, entry] of entries.entries()) {
+  const faults: (EntryFault & { readonly number: number })[] = [];
+  for (const [index, step] of steps.entries()) {
     try {
-      results.push(map(entry));
+      results.push(map(step));
     } catch (error) {
-      if (!(error instanceof InputError) || entries.length === 1) throw error;
-      problems.push(`entry ${index + 1}: ${error.message}`);
+      if (!(error instanceof InputError)) throw error;
+      faults.push({ number: index + 1, origin: originOf(step.request), reason: error.message });
     }
   }
-  if (problems.length > 0) throw new InputError(['nothing was recorded', ...problems].join('\n'));
-  return results;
+  if (faults.length === 0) return results;
+  const lines = faults.map(({ number, reason }) => (steps.length === 1 ? reason : `entry ${number}: ${reason}`));
+  throw new EntryFaults([...(steps.length === 1 ? [] : ['nothing was recorded']), ...lines].join('\n'), faults);
 }

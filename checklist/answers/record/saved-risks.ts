@@ -127,7 +127,7 @@ export function riskRequests(
     return [answer.title === title ? { ...request, corrects: risk.id } : request];
   };
 
-  const requests = accepted.flatMap(({ answer, entry }): readonly Request[] => {
+  const requestsOf = ({ answer, entry }: Accepted): readonly Request[] => {
     if (answer.seen.cited) return atPlace(answer, coveringRiskOf(entry, entries));
     const { withdrawn, remove, ...request } = answer;
     if (entry === undefined) return [request];
@@ -141,6 +141,7 @@ export function riskRequests(
     // With a reason, it would be a new risk in the place of the closed one.
     const { reason, ...correction } = rest;
     return [reopens ? { ...correction, ...moved, reopen: true } : { ...correction, ...(reason && { reason }), ...moved }];
-  });
+  };
+  const requests = accepted.flatMap((one) => requestsOf(one).map((request) => ({ ...request, origin: one.answer.seen })));
   return [...closedAnswers(accepted, entries, review), ...requests];
 }

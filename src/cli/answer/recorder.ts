@@ -21,7 +21,7 @@ import {
 } from '../../../checklist/answers/record/index.ts';
 import { printedId } from '../../base/short-id.ts';
 import { openCitations } from '../../../checklist/citations/index.ts';
-import { checkEdits, writeAnswers } from './write-answers.ts';
+import { writeAnswers } from './write-answers.ts';
 import { visible } from '../../base/visible.ts';
 import { toWarnings } from '../../report/index.ts';
 import type { CacheFlags } from '../cache-directory.ts';
@@ -216,12 +216,6 @@ export class Recorder {
       ...outcomeOf(change, marksExposure, this.code),
       ...(service !== undefined && belongsToScope(change.entry) && { service }),
     }));
-  }
-
-  /** Throws what `recordPlanned` would throw for these requests, but writes nothing. */
-  check(planFor: (entries: readonly Entry[], context: Context) => Plan): void {
-    const context = this.context();
-    checkEdits(this.code.root, (current) => changeRecord(current, (entries) => planFor(entries, context), context).edits);
   }
 
   /** Adds what contradicts each saved answer. That can take a whole review, so tell the user first that they are saved. */

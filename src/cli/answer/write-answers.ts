@@ -5,7 +5,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { AnswersFile } from '../../../checklist/index.ts';
 import {
-  editAnswers,
   editInSteps,
   parseValidAnswers,
   ANSWERS_FILE,
@@ -36,13 +35,6 @@ export async function writeAnswers(root: string, edits: Edits): Promise<string> 
   const name = findAnswersFile(root) ?? ANSWERS_FILE;
   await withWriteLock(root, name, (lockLost) => rewrite(root, name, edits, lockLost));
   return name;
-}
-
-/** Throws an `InputError` if the file would refuse the edits. */
-export function checkEdits(root: string, edits: (current: AnswersFile) => readonly EntryEdit[]): void {
-  const name = findAnswersFile(root) ?? ANSWERS_FILE;
-  const { text } = readOriginal(root, name);
-  checkYamlLimits(editAnswers(name, text, edits(parseValidAnswers(name, text))));
 }
 
 async function rewrite(root: string, name: string, edits: Edits, lockLost: AbortSignal): Promise<void> {

@@ -33,3 +33,10 @@ export const BARE_RENEWAL = heuristic(
 );
 export const RENEWING_WRAPPER = heuristic(/^with\w*(heartbeat|renew|exten|keep)/i, ['withHeartbeat'], ['withRefreshLock']);
 export const DEADLINE_WRAPPER = heuristic(/timeout|deadline|race/i, ['withTimeout'], ['withRetry']);
+
+/** The path of a job that runs once a day or less often. */
+export const INFREQUENT_JOB_PATH = heuristic(
+  /(^|[/.])(daily|nightly|weekly|monthly|yearly)\//i,
+  ['cron/daily/reminders.ts'],
+  ['cron/hourly/sync.ts'],
+);

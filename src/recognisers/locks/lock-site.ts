@@ -1,4 +1,5 @@
 /** Builds the `LockAcquisition` site of one acquiring call, from its TTL, release paths, purpose and critical section. */
+import { INFREQUENT_JOB_PATH } from '../../link/heuristics/index.ts';
 import type { CallEvent } from '../../link/ir/index.ts';
 import type { CriticalSection, LockAcquisition } from '../../link/program-facts.ts';
 import { libraryRef, type CallRef, type Program } from '../../link/values/index.ts';
@@ -83,6 +84,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     ...(mayRenew && { mayExtend: true }),
     ...(primitive.unresolvedHelper?.mayRenew === true && { unseen: true }),
     ...platformLimitOf(program, ref, ttl),
+    ...(INFREQUENT_JOB_PATH.test(ref.unit.path) && { isTakenSeldom: true }),
     section: describeSection(program, candidate),
     related: primitive.ref.call === reportedAt ? [] : acquiredHere(primitive.ref),
   };

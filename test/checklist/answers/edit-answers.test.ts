@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { editAnswers, parseValidAnswers, type EntryEdit, type EntryValues, type Section } from '../../../checklist/answers/index.ts';
+import { parseValidAnswers, type EntryEdit, type EntryValues, type Section } from '../../../checklist/answers/index.ts';
+import { editAnswers } from '../../support/edit-answers.ts';
 import { violations } from '../../support/schemas.ts';
 
 const A = 'a'.repeat(32);

@@ -5,7 +5,8 @@ import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { editAnswers, parseValidAnswers, storedEntries, type EntryEdit, type EntryValues } from '../../../checklist/answers/index.ts';
+import { parseValidAnswers, storedEntries, type EntryEdit, type EntryValues } from '../../../checklist/answers/index.ts';
+import { editAnswers } from '../../support/edit-answers.ts';
 import { shop, write } from './shop.ts';
 
 const FILE = 'design-review.yml';

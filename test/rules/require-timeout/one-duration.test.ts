@@ -106,3 +106,17 @@ it("moves Algolia's three durations together", async () => {
   const root = service(client, "await search.saveObject({ indexName: 'items', body: {} });", {}, { suggestedTimeout: 20_000 });
   expect((await fixesIn(root))[0]).toContain('connect: 20000, read: 21000, write: 24000');
 });
+
+it('gives a capped time the formula of its cap', async () => {
+  const helpers = `import axios from 'axios';
+    const http = axios.create({ timeout: 60_000 });
+    const within = (work, ms) => Promise.race([work, new Promise((_, reject) => setTimeout(() => reject(new Error('late')), ms))]);
+    async function once(path) { return (await within(http.get(process.env.NODE_URL + path), 5000)).data; }
+    async function read(path, attempt = 0) {
+      try { return await once(path); } catch (error) { if (attempt < 3) return read(path, attempt + 1); throw error; }
+    }`;
+  const { findings } = await checkJson(service(helpers, "await within(read('/peers'), 2000);"));
+  expect(findings.find(({ rule, messageId }) => rule === 'no-timeout-inversion' && messageId === 'retry').message).toMatch(
+    /can take 20 s.*4 × 5 s/,
+  );
+});
