@@ -62,6 +62,8 @@ function judgeLock(lock: LockAcquisition): SiteVerdict<MessageId> {
   if ((purpose === 'cooldown' || purpose === 'claim') && release.kind !== 'unknown')
     return notApplicable(location, 'left to expire on purpose');
   if (purpose === 'leadership') return notApplicable(location, 'held for as long as its holder runs');
+  const isJobLease = lock.workRow === 'picked' && ttl.kind === 'finite';
+  if (isJobLease) return notApplicable(location, "nobody waits for a job's lease, and its expiry is the pause before the next attempt");
   const notes = notesFor(lock);
   switch (release.kind) {
     case 'unknown':

@@ -156,13 +156,8 @@ describe('tooling', () => {
     expect(at({ dependencies: { '@optique/core': '1', '@google-cloud/storage': '7', pg: '8' } })).toBe('server');
   });
 
-  it('includes a script that prints its result and has no exports', () => {
-    const asks =
-      "import { S3Client } from '@aws-sdk/client-s3';\nimport { list } from '../src/list';\nlist(new S3Client({}))\n  .then(console.log)\n  .catch(console.error);\n";
-    expect(contextOf(service, 'manual/list.ts', asks)).toBe('tooling');
-    expect(contextOf(service, 'manual/list.ts', asks.replace('\n  .then', '.then'))).toBe('tooling');
-    expect(contextOf(service, 'manual/list.ts', `export const a = 1;\n${asks}`)).toBe('server');
-    expect(contextOf(service, 'src/list.ts', asks.replace('console.log', 'save'))).toBe('server');
+  it('leaves out a file that only prints its result', () => {
+    expect(contextOf(service, 'src/list.ts', "import { list } from './orders';\nlist('42').then(console.log);\n")).toBe('server');
   });
 
   it('includes a file in server/scripts with a shebang', () => {

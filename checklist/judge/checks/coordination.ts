@@ -16,7 +16,7 @@ function locksOf({ sites }: Reviewed): readonly LockAcquisition[] {
 
 /** The locks, except those used as a throttle or a claim, which do not count as coordination. Nobody waits for a leased job row. */
 function coordinating(reviewed: Reviewed): readonly LockAcquisition[] {
-  return locksOf(reviewed).filter(({ purpose, isWorkRow }) => purpose !== 'cooldown' && purpose !== 'claim' && !isWorkRow);
+  return locksOf(reviewed).filter(({ purpose, workRow }) => purpose !== 'cooldown' && purpose !== 'claim' && workRow === undefined);
 }
 
 /** Gives an unknown for each lock without an expiry, even one that the rule exempts, so that the item agrees with the lock inventory. */

@@ -25,6 +25,8 @@ export interface IdempotencyFacts {
   readonly notSent?: Readonly<Record<string, readonly string[]>>;
   /** The first argument position at which the idempotency key option may appear. Earlier arguments are the payload. */
   readonly optionsFrom?: number;
+  /** The key is a plain argument that follows the body, at this position or a later one. */
+  readonly positionalFrom?: number;
   readonly evidence: readonly Evidence[];
 }
 

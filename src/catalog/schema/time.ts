@@ -27,4 +27,6 @@ export interface ClockOperation extends OperationBase {
 export interface RandomOperation extends OperationBase {
   readonly is: 'random';
   readonly gives: 'number' | 'id';
+  /** It takes `(max)` or `(min, max)`. */
+  readonly takesRange?: true;
 }

@@ -20,7 +20,7 @@ export const CANCELLING_ADDRESS = heuristic(
   ['/subscriptions/:id/cancel'],
 );
 /** A callee that throws or ends the process. */
-export const NEVER_RETURNS = heuristic(/^(?:redirect|notFound|process\.exit|\w+\.throw)$/, ['ctx.throw'], ['res.redirect']);
+export const NEVER_RETURNS = heuristic(/^(?:redirect|notFound|\w+\.throw)$/, ['ctx.throw'], ['res.redirect']);
 /** A table that may hold the subscription. */
 export const SUBSCRIBER_TABLE = heuristic(/subscri|billing|user|account|customer|member|profile|org|team|workspace/i, ['users'], ['cart']);
 /** A callee that removes whoever has the subscription. */

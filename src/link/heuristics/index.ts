@@ -76,6 +76,7 @@ export * from './side-effects.ts';
 export * from './signs.ts';
 export * from './start-up.ts';
 export * from './stored-retries.ts';
+export * from './success.ts';
 export * from './time-names.ts';
 export * from './time-units.ts';
 export * from './tokenise.ts';

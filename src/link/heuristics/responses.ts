@@ -6,7 +6,6 @@ export const VALIDATES_BODY = heuristic(
   ['safeParse', 'assertUser'],
   ['render'],
 );
-export const BODY_STATUS_FIELD = heuristic(/^(ok|success|status|code|err(or)?s?(_?code)?)$/i, ['errors', 'errcode'], ['items']);
 export const PARTIAL_READ_METHOD = heuristic(
   /stream|cursor|iterat|^each|^forEach$|first|One(Or\w+)?$|^(get)?(count|exists)|^(next|sum|avg|min|max|aggregate)$/i,
   ['stream', 'getOne', 'executeTakeFirst'],

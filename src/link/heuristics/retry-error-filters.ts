@@ -13,7 +13,6 @@ export const ERROR_KIND_FIELD = heuristic(
 );
 export const CONTROLLER_ABORT = heuristic(/(controller|ctrl|\bac)\.abort$/i, ['controller.abort'], ['retry.abort']);
 export const ERROR_CODE_NAME = heuristic(/^(\w*(status|code)|errno|name|type|kind)$/i, ['statusCode', 'errno'], ['message']);
-export const SUCCESS_CODE = heuristic(/^(ok|success|succeeded|2\d\d)$/i, ['200', 'ok'], ['404']);
 /** Failures, and tests for them, after which a retry duplicates nothing. */
 export const REFUSAL_NAME = heuristic(
   /rate_?limit|too_?many|throttl|quota|busy|overload|unauthori[sz]ed|forbidden|expired|not_?found|^is(Idempotent|Safe)(Request|Method)/i,

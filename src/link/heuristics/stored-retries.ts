@@ -16,7 +16,6 @@ export const RECORDS_FAILURE = heuristic(
 );
 /** A column that a failed attempt may change. */
 export const RETRY_STATE = heuristic(/stat(?:e|us)|attempt|tr(?:y|ies)|fail|err|lock/i, ['status', 'lastError'], ['balance']);
-export const SUCCESS_FLAG = heuristic(/^(?:is)?(?:ok|success|succeeded|sent|delivered)$/i, ['ok', 'isSuccess'], ['status']);
 export const FAILURE_FLAG = heuristic(/^(?:err|error|failed|failure)$/, ['error'], ['errors']);
 /** The time at which a row is due again. */
 export const DUE_TIME = heuristic(

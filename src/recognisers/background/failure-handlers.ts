@@ -1,7 +1,7 @@
 /** Finds the code that records a failed attempt, in a file that may hold a retry of a row or job. */
 import { callbackEdgeOf, callersOf, factsOf, functionOf, type FunctionRef } from '../../link/callgraph/index.ts';
 import { callsBehind, search } from '../../link/dataflow/index.ts';
-import { FAILURE_FLAG, MENTIONS_RETRY, RECORDS_FAILURE, SUCCESS_FLAG } from '../../link/heuristics/index.ts';
+import { FAILURE_FLAG, MENTIONS_RETRY, RECORDS_FAILURE, HANDED_OVER_FLAG } from '../../link/heuristics/index.ts';
 import { ALIAS, atomsOf, callsInBlock, enclosing, guardOfArm, isAwaited, isCatchClause, isDropped } from '../../link/ir/index.ts';
 import type { CallEvent, FileUnit } from '../../link/ir/index.ts';
 import { projectCallees, textOf, variableNamesOf, type CallRef, type Program } from '../../link/values/index.ts';
@@ -62,7 +62,7 @@ export function failedWorkAt(unit: FileUnit, call: CallEvent): readonly CallEven
     .flatMap((arm) => guardOfArm(arm) ?? [])
     .flatMap(({ test, wanted }) => atomsOf(unit.facts, test, wanted))
     .filter(({ value, truth }) =>
-      [unit.identifier(value) ?? '', ...variableNamesOf(unit, value)].some((name) => (truth ? FAILURE_FLAG : SUCCESS_FLAG).test(name)),
+      [unit.identifier(value) ?? '', ...variableNamesOf(unit, value)].some((name) => (truth ? FAILURE_FLAG : HANDED_OVER_FLAG).test(name)),
     )
     .map(({ value }) => value);
   return callsBehind(unit, flags, { edges: [...ALIAS, 'member'] });

@@ -13,9 +13,9 @@ import {
   type Program,
   type Ref,
 } from '../../link/values/index.ts';
+import { endsProcess } from '../../models/calls/index.ts';
 import { entriesIn } from '../../models/entries/index.ts';
 import { isLog } from '../errors/index.ts';
-import { endsProcess } from '../retries/index.ts';
 import { callsAnywhere, LISTEN } from './client.ts';
 
 /** `undefined` stands for an event whose name is unresolved. */
@@ -38,7 +38,7 @@ export function reactionOf(program: Program, listener: CallRef): 'throws' | 'exi
   const { unit } = handler;
   const body = functionBody(unit, handler.function);
   if (body.some(({ kind }) => kind === 'throw') && exitsOf(body, ['return']).length === 0) return 'throws';
-  if (body.some((node) => node.kind === 'call' && endsProcess(program, unit, node))) return 'exits';
+  if (body.some((node) => node.kind === 'call' && endsProcess(program, { unit, call: node }))) return 'exits';
   const logs = unit.callsIn(handler.function).filter((call) => isLog(program, unit, call) || LOGGING_FUNCTION.test(unit.callName(call)));
   const effects = nodesIn(body).filter(({ kind }) => kind === 'call' || kind === 'write' || kind === 'throw');
   return effects.every(({ span }) => logs.some((log) => contains(log.span, span))) ? 'logs' : 'acts';

@@ -2,7 +2,7 @@
 import { flowsFrom } from '../../link/dataflow/index.ts';
 import { ALIAS, functionBody, literalAt, nodesIn, returnedIds } from '../../link/ir/index.ts';
 import { creationOptions, optionAt, type Program } from '../../link/values/index.ts';
-import { endsProcess } from '../retries/index.ts';
+import { endsProcess } from '../../models/calls/index.ts';
 import type { Client } from './client.ts';
 import { readsOutsideState } from './outside-state.ts';
 
@@ -12,7 +12,7 @@ export function givesUp(program: Program, client: Client): 'yes' | 'no' | 'depen
   const strategy = optionAt(program, creationOptions(program, client), client.facts.strategy);
   if (strategy.is !== 'function') return strategy.is === 'constant' && strategy.value === false ? 'yes' : 'no';
   const { unit } = strategy;
-  if (unit.callsIn(strategy.function).some((call) => endsProcess(program, unit, call))) return 'no';
+  if (unit.callsIn(strategy.function).some((call) => endsProcess(program, { unit, call }))) return 'no';
   const body = functionBody(unit, strategy.function);
   const mayRefuse = flowsFrom(unit, returnedIds(body), {
     edges: ALIAS,

@@ -4,7 +4,7 @@ import { atomsOf, callsInBlock, contains, enclosing, exitsOf, isAwaited, literal
 import type { LoopRegion } from '../../link/ir/index.ts';
 import { defineQuery } from '../../link/query/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
-import { endsProcess } from '../retries/index.ts';
+import { endsProcess } from '../../models/calls/index.ts';
 import { readsOutsideState } from './outside-state.ts';
 
 export const reachesWorkerLoop = defineQuery(
@@ -30,5 +30,5 @@ function mayLeave(program: Program, { unit }: FunctionRef, { body }: LoopRegion)
   const jumpsOut = exitsOf(body, ['break', 'return']).some(
     (exit) => exit.kind === 'return' || exit.label !== undefined || !inner.some(({ span }) => contains(span, exit.span)),
   );
-  return jumpsOut || callsInBlock(body).some((call) => endsProcess(program, unit, call));
+  return jumpsOut || callsInBlock(body).some((call) => endsProcess(program, { unit, call }));
 }

@@ -36,6 +36,7 @@ import {
   optionsIncludingUnresolved,
 } from '../../link/values/index.ts';
 import type { CallRef, Program } from '../../link/values/index.ts';
+import { isExitCall } from '../../models/calls/index.ts';
 import {
   apiCallsIn,
   argumentTerms,
@@ -172,7 +173,7 @@ function removalOf(program: Program, ref: CallRef, facts: RegistryFacts, units: 
 
   const onTerminate = reachedOn('SIGTERM', own);
   if (onTerminate === 'yes') {
-    const effective = own.filter((removal) => !removesAnotherId(program, ref, removal) && !isCutOffByExit(removal));
+    const effective = own.filter((removal) => !removesAnotherId(program, ref, removal) && !isCutOffByExit(program, removal));
     return reachedOn('SIGTERM', effective) === 'yes'
       ? 'removed'
       : suspected('the removal names another id, or the process exits before it ends');
@@ -230,12 +231,12 @@ function removesAnotherId(program: Program, registration: CallRef, removal: Call
 }
 
 /** `process.exit()` comes before the removal, or after it with no `await` in between. */
-function isCutOffByExit({ unit, call }: CallRef): boolean {
+function isCutOffByExit(program: Program, { unit, call }: CallRef): boolean {
   const nodes = nodesIn(functionBody(unit, call.function));
   const waitsBefore = (exit: CallEvent): boolean =>
     nodes.slice(nodes.indexOf(call), nodes.indexOf(exit)).some(({ kind }) => kind === 'await');
   return callsNamed(unit, ['exit'])
-    .filter((exit) => calleeText(unit, exit) === 'process.exit')
+    .filter((exit) => isExitCall(program, { unit, call: exit }))
     .some((exit) => dominates(unit, exit, call) || (dominates(unit, call, exit) && !waitsBefore(exit)));
 }
 

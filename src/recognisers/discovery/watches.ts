@@ -14,6 +14,7 @@ import {
   textOf,
 } from '../../link/values/index.ts';
 import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
+import { isExitCall } from '../../models/calls/index.ts';
 import { apiCallsIn, isApiCall, undecided, usageAt } from '../../models/libraries/index.ts';
 import { handlerReaches } from './handler-reach.ts';
 import { isRepeated, runsOnlyAtStartup } from './repetition.ts';
@@ -65,7 +66,7 @@ function stateOf(program: Program, ref: CallRef, facts: WatchFacts): State | und
 function resumption(program: Program, ref: CallRef, facts: WatchFacts, handlers: readonly Abstract[]): State | undefined {
   const answer = handlerReaches(program, handlers, (step) => {
     const name = step.unit.callName(step.call);
-    if (exitsProcess(step)) return true;
+    if (isExitCall(program, step)) return true;
     if ('restartedBy' in facts && name === facts.restartedBy) return true;
     return name === ref.unit.callName(ref.call) && setsWatch(program, step, facts) && !watchesAnotherPath(program, ref, step);
   });
@@ -114,7 +115,7 @@ function watcherUses(program: Program, { unit, call }: CallRef): { readonly uses
 
 /** A new watch starts at the present, so the handler that restarts it must also read what it missed. */
 function reloadState(program: Program, watch: CallRef, reads: WatchFacts, handlers: readonly Abstract[]): State {
-  const reloads = handlerReaches(program, handlers, (step) => exitsProcess(step) || isApiCall(program, step, reads));
+  const reloads = handlerReaches(program, handlers, (step) => isExitCall(program, step) || isApiCall(program, step, reads));
   if (reloads === 'yes') return 'resumed';
   const keys = textsInChain(program, watch);
   const loads = apiCallsIn(program, watch.unit, reads).filter((read) => textsInChain(program, read).some((key) => keys.includes(key)));
@@ -127,10 +128,6 @@ function textsInChain(program: Program, { unit, call }: CallRef): readonly strin
   return chainOf(program, unit, call)
     .map((link) => argument(program, { unit, call: link }, 0))
     .flatMap((value) => (value?.is === 'constant' && typeof value.value === 'string' ? [value.value] : []));
-}
-
-function exitsProcess({ unit, call }: CallRef): boolean {
-  return calleeText(unit, call) === 'process.exit';
 }
 
 function blockingQueryState(program: Program, ref: CallRef, facts: WatchFacts & { ends: 'response' }): State | undefined {

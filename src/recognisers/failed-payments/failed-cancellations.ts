@@ -28,6 +28,7 @@ import type { FailedCancellation } from '../../link/program-facts.ts';
 import { defineQuery, sitesAt } from '../../link/query/index.ts';
 import { calleeOf, callees, calleeText, codeOfFile, mayMention, namedCall, textOfFile, valueName } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { isExitCall } from '../../models/calls/index.ts';
 import {
   addressText,
   isLogTable,
@@ -199,7 +200,7 @@ function isTakenUp(program: Program, { steps, undecided }: FailureFlow, site: Ca
     if (call.kind !== 'call') return false;
     const ref = { unit, call };
     const isUnread = isAwaited(call) && call.arguments.length > 0 && !['function', 'operation'].includes(calleeOf(program, ref).is);
-    if (isReaction && NEVER_RETURNS.test(calleeText(unit, call))) return true;
+    if (isReaction && (isExitCall(program, ref) || NEVER_RETURNS.test(calleeText(unit, call)))) return true;
     if (isReaction && !clearsId(ref, site) && (isUnread || writesOf(program, ref).length > 0)) return true;
     if (!isOptional && unit === site.unit && repeatsCancellation(program, ref, [site.call])) return true;
     if (

@@ -13,6 +13,7 @@ import { isNonAtomic } from './primitives/atomicity.ts';
 import { ignoredFlagsOf } from './primitives/ignored-flags.ts';
 import { renewsItself, ttlOf } from './primitives/ttl.ts';
 import { isLongMarker, lockPurposeOf, withUnknownPurpose } from './purpose.ts';
+import { picksPendingJob } from './rows/picked-jobs.ts';
 import { sectionOfUnknownCallers } from './section/caller-section.ts';
 import { criticalSection } from './section/critical-section.ts';
 import { isRenewedByWrapper, renewalByTimer } from './section/renewal.ts';
@@ -63,6 +64,8 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
   const { ttl, release, purpose, renews, mayRenew, renewalFault } = termsOf(program, candidate);
   const isOnCoordinationService = primitive.library.category === 'coordination';
   const ignoredFlags = ignoredFlagsOf(program, primitive);
+  const { column, statement } = primitive.row ?? {};
+  const workRow = column !== undefined && statement?.lockTable === undefined ? statement : undefined;
   const lock: LockAcquisition = {
     ...describeCall({ unit: ref.unit, call: reportedAt }),
     library: describeLibrary(program, primitive),
@@ -76,7 +79,7 @@ export function lockSite(program: Program, candidate: LockCandidate): LockAcquis
     release: unlessTruncated(program, ref, primitive, release),
     ...(isNonAtomic(program, primitive) && { nonAtomic: true }),
     ...(primitive.row?.holders !== undefined && { holders: primitive.row.holders }),
-    ...(primitive.row?.column !== undefined && primitive.row.statement.lockTable === undefined && { isWorkRow: true }),
+    ...(workRow !== undefined && { workRow: picksPendingJob(program, workRow) ? 'picked' : 'named' }),
     extends: renews,
     ...(renewalFault !== undefined && { ineffectiveRenewal: renewalFault }),
     ...(purpose === 'leadership' && isOnPool(program, primitive) && { pooled: true }),

@@ -33,4 +33,3 @@ export { resendingOf } from './resending.ts';
 export { neverFails } from './attempts/failure-propagation.ts';
 export { mayFailAfter } from './effects/failure-visibility.ts';
 export { valueTestedAsMissing } from './effects/existence-checks.ts';
-export { endsProcess } from './operations/ends-process.ts';

@@ -1,6 +1,15 @@
 /** The statements on each table, for row leases and job tables. */
 export { assignedStates, assignedText, assignedValues, assignmentTo, clearsColumn, writtenColumns } from './assigned-values.ts';
-export { callsFollowing, pathsTo, readsBehind, statementsAfter, statementsFrom, textsOf, type Claim } from './claim-runs.ts';
+export {
+  callsFollowing,
+  pathsTo,
+  readsBehind,
+  statementsAfter,
+  statementsFeeding,
+  statementsFrom,
+  textsOf,
+  type Claim,
+} from './claim-runs.ts';
 export { agedColumns, matchesClaimed, selectedStates, testsAge } from './claimed-rows.ts';
 export { declaredColumns, isStampedByStore } from './columns.ts';
 export { isCount, isPoll, selectsByIdentity } from './polls.ts';

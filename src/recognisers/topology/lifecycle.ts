@@ -13,13 +13,14 @@ import { callsNamed, enclosing, functionBody, isAwaited, isCatchClause, locate, 
 import type { CallEvent, FileUnit, FunctionId } from '../../link/ir/index.ts';
 import { argument, argumentsFrom, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
 import type { CallRef, FunctionValue, Program } from '../../link/values/index.ts';
+import { isExitCall } from '../../models/calls/index.ts';
 import { namesBreaker } from '../breakers/index.ts';
 import { unfollowedRoutesIn } from '../../models/routes/index.ts';
 import type { Lifecycle, Shutdown } from './facts.ts';
 import { libraryShutdowns } from './library-shutdown.ts';
 import { nestRolesOf } from './nest-roles.ts';
 import { isOnGrpcServer, mentionsHealthService, serversCreatedIn } from './servers.ts';
-import { functionsAmong, isExit, isFollowed, isTimer, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
+import { functionsAmong, isFollowed, isTimer, OPAQUE, stepsOf, timerMs } from './shutdown-steps.ts';
 
 /** The servers and shutdown handlers of one file. */
 export function lifecycleIn(program: Program, unit: FileUnit): Lifecycle {
@@ -72,7 +73,7 @@ function signalHandler(program: Program, ref: CallRef): Shutdown | undefined {
   const isDelay = ({ index, runs }: (typeof timers)[number]): boolean =>
     close !== undefined && index < steps.indexOf(close) && (runs.length === 0 || runs.some((step) => step.call === close.call));
   const delay = timers.find(isDelay);
-  const deadline = timers.find((timer) => !isDelay(timer) && timer.runs.some(isExit));
+  const deadline = timers.find((timer) => !isDelay(timer) && timer.runs.some((step) => isExitCall(program, step)));
   const startsAfterDelay =
     delay !== undefined &&
     deadline !== undefined &&
@@ -125,7 +126,7 @@ function closesConsumer(program: Program, { unit, call, frame }: CallRef): boole
 
 /** An unconditional `process.exit` before the first `await`. */
 function exitsAtOnce(program: Program, handler: FunctionValue): boolean {
-  return someCall(program, handler, { matches: isExit, calls: immediateCalls }) === 'yes';
+  return someCall(program, handler, { matches: (step) => isExitCall(program, step), calls: immediateCalls }) === 'yes';
 }
 
 /** The unconditional calls before the first `await`. */
@@ -152,7 +153,7 @@ function exitsBeforeClosed(
   const later = steps.slice(steps.indexOf(close) + 1);
   const exit = later.find(
     (step) =>
-      isExit(step) &&
+      isExitCall(program, step) &&
       scopes.some((scope) => scope.unit === step.unit && scope.function === step.call.function) &&
       enclosing(step.unit, step.call).every((around) => around.region.kind === 'try' && !isCatchClause(around)),
   );

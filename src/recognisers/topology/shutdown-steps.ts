@@ -40,10 +40,6 @@ export function stepsOf(
   });
 }
 
-export function isExit({ unit, call }: CallRef): boolean {
-  return calleeText(unit, call) === 'process.exit';
-}
-
 /** Project code, a global, logging, or a method of a catalogued client: none of them hides the closing of a server. */
 export function isFollowed(program: Program, ref: CallRef): boolean {
   const { unit, call, frame } = ref;

@@ -10,7 +10,7 @@ import { adviceAt } from './advice.ts';
 /** `ref` is a client's construction, or a request on that client. */
 export function callTimingAt(program: Program, facts: DeadlineFacts, ref: CallRef): CallTiming {
   const limitsWholeCall = facts.forWrites !== undefined && adviceAt(program, facts, ref) === facts.forWrites;
-  const ofReads = facts.forReads !== undefined && adviceAt(program, facts, ref) === facts.forReads ? facts.forReads : undefined;
+  const ofReads = facts.withoutVerb !== undefined && adviceAt(program, facts, ref) === facts.withoutVerb ? facts.withoutVerb : undefined;
   const { attempts, lateTimer, longPoll } = limitsWholeCall ? { ...facts, attempts: 1, lateTimer: undefined } : { ...facts, ...ofReads };
   const callee = attempts === undefined && longPoll === undefined ? undefined : libraryCalleeOf(program, ref);
   const client = callee && (clientCreatedAt(ref, callee) ?? clientOf(program, callee.on));

@@ -5,7 +5,7 @@ import { callsInPlace, callsNamed, callsWithin, dominates, functionAndParents, i
 import type { CallEvent, FileUnit, FunctionId } from '../../../link/ir/index.ts';
 import { defineQuery, limits, programOrFile } from '../../../link/query/index.ts';
 import type { CallRef, Program } from '../../../link/values/index.ts';
-import { registersCallback } from '../../../models/calls/index.ts';
+import { isExitCall, registersCallback } from '../../../models/calls/index.ts';
 import { callsInCallback } from '../model/syntax.ts';
 import { boundAround } from '../timers/bounds.ts';
 import { clearsTimer } from '../timers/cleared-timers.ts';
@@ -84,17 +84,9 @@ function runsWhileWatchdogIsActive(program: Program, unit: FileUnit, call: CallE
   });
 }
 
-const watchdogsIn = defineQuery((_program: Program, unit: FileUnit): readonly CallEvent[] => {
+const watchdogsIn = defineQuery((program: Program, unit: FileUnit): readonly CallEvent[] => {
   return callsNamed(unit, ['setTimeout']).filter((call) => {
     const callee = unit.callee(call);
-    return callee?.kind === 'global' && callsInCallback(unit, call).some((inner) => isProcessExit(unit, inner));
+    return callee?.kind === 'global' && callsInCallback(unit, call).some((inner) => isExitCall(program, { unit, call: inner }));
   });
 });
-
-function isProcessExit(unit: FileUnit, { callee: id }: CallEvent): boolean {
-  const callee = unit.value(id);
-  const object = callee?.kind === 'member' && callee.property === 'exit' ? unit.value(callee.object) : undefined;
-  return (
-    (object?.kind === 'global' && object.name === 'process') || (object?.kind === 'import' && /^(node:)?process$/.test(object.specifier))
-  );
-}

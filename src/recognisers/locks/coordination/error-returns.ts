@@ -1,6 +1,6 @@
 /** Does an early return report a failure, as `if (!user) return res.status(404).end();` does? Successful requests get past it. */
 import { callsBehind, flowsFrom } from '../../../link/dataflow/index.ts';
-import { FAILURE_STATUS } from '../../../link/heuristics/index.ts';
+import { FAILURE_STATUS, SUCCESS_FLAG } from '../../../link/heuristics/index.ts';
 import { argumentIds, enclosuresOf, exitsOf, isLiteral, literalProperties, nodesIn } from '../../../link/ir/index.ts';
 import type { CallEvent, Condition, FileUnit, Region, Value, ValueId } from '../../../link/ir/index.ts';
 import type { Program } from '../../../link/values/index.ts';
@@ -71,7 +71,7 @@ function isErrorBody(unit: FileUnit, body: ValueId): boolean {
   return literalProperties(unit, body).some(({ key, value: id }) => {
     const value = unit.value(id);
     if (key === 'status') return value?.kind === 'constant' && typeof value.value === 'string' && FAILURE_STATUS.test(value.value);
-    if (key === 'success' || key === 'ok') return isLiteral(unit, id, false);
+    if (SUCCESS_FLAG.test(key)) return isLiteral(unit, id, false);
     if (key === 'errors') return value?.kind === 'array' && value.elements.length > 0;
     const isFalsy = value?.kind === 'undefined' || (value?.kind === 'constant' && !value.value);
     return key === 'error' && !isFalsy;

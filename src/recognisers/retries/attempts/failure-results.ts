@@ -1,5 +1,6 @@
 /** Recognises project functions that report a failure in their return value instead of throwing. A test of that value detects a failure. */
 import { factsOf } from '../../../link/callgraph/index.ts';
+import { SUCCESS_FLAG } from '../../../link/heuristics/index.ts';
 import { enclosuresOf, exitsOf, functionBody, isCatchClause, type Block, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { defineFunctionQuery, defineQuery } from '../../../link/query/index.ts';
 import { callees, truthOf, type CallRef, type FunctionValue, type Program, type Ref } from '../../../link/values/index.ts';
@@ -52,12 +53,11 @@ export function returnsIn(body: Block): readonly { readonly value: ValueId | und
   return exitsOf(body, ['return']).map((exit) => ({ value: exit.value, inCatch: enclosuresOf(body, exit).some(isCatchClause) }));
 }
 
-const SUCCESS_FLAGS = new Set(['success', 'ok', 'succeeded', 'isOk', 'isSuccess']);
 const ERROR_PROPERTIES = new Set(['error', 'err', 'cause', 'reason', 'message', 'errorMessage']);
 
 /** Whether this property of the result is false exactly when the callee failed: `{ success: true }` or `{ success: false, error }`. */
 export function returnsSuccessFlag(program: Program, ref: CallRef, property: string): boolean {
-  return SUCCESS_FLAGS.has(property) && everyCalleeIs(program, ref, (fn) => setsSuccessFlag(program, fn, property));
+  return SUCCESS_FLAG.test(property) && everyCalleeIs(program, ref, (fn) => setsSuccessFlag(program, fn, property));
 }
 
 const setsSuccessFlag = defineFunctionQuery(

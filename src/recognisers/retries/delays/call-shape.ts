@@ -1,6 +1,7 @@
 /** The shape of a delay that a call returns: `Math.min(delay, cap)`, `backoff(attempt)`, `config.get('retry.delay')`. */
 import { factsOf } from '../../../link/callgraph/index.ts';
 import { DURATION_SETTING_GETTER } from '../../../link/heuristics/index.ts';
+import { literalAt } from '../../../link/ir/index.ts';
 import { callees, calleeText, type Callee, type CallRef, type Ref } from '../../../link/values/index.ts';
 import { isClockOperation } from '../../../models/clock/index.ts';
 import { dependsOnIteration, type ShapeContext } from './context.ts';
@@ -16,6 +17,7 @@ import {
   mayShrink,
   minimum,
   power,
+  product,
   randomShape,
   roundedDown,
   sameGrowthAndJitter,
@@ -63,7 +65,7 @@ function polymorphicShape(shapes: readonly Shape[]): Shape {
 function calleeShape(context: ShapeContext, ref: CallRef, callee: Callee): Shape {
   switch (callee.is) {
     case 'operation':
-      if (callee.operation.is === 'random') return randomShape;
+      if (callee.operation.is === 'random') return callee.operation.takesRange ? rangeShape(context, ref) : randomShape;
       if (isClockOperation(callee)) return unknownShape(DELAY_READS_CLOCK);
       return unresolvedCallShape(context, ref, callee.library.title);
     case 'builtin':
@@ -79,6 +81,12 @@ function calleeShape(context: ShapeContext, ref: CallRef, callee: Callee): Shape
     default:
       return unresolvedCallShape(context, ref, 'an unresolved function');
   }
+}
+
+/** `randomInt(min, max)` is taken as `Math.random() * max`. */
+function rangeShape(context: ShapeContext, ref: CallRef): Shape {
+  const max = ref.call.arguments.slice(0, 2).findLast(({ value }) => typeof literalAt(ref.unit, value) !== 'boolean');
+  return max === undefined ? randomShape : product({ ...randomShape, spread: 1 }, context.shapeOf({ ...ref, id: max.value }));
 }
 
 function unresolvedCallShape(context: ShapeContext, ref: CallRef, calleeLabel: string): Shape {

@@ -4,17 +4,17 @@
  */
 import { atomsOf, functionBody, isInCatch } from '../../../link/ir/index.ts';
 import { truthOf, type FunctionValue, type Program } from '../../../link/values/index.ts';
+import { endsProcess } from '../../../models/calls/index.ts';
 import { callIgnoringAwait } from '../conditions/call-results.ts';
 import { ENTRY_PATH } from '../conditions/path.ts';
 import { isFailurePath } from '../loops/path-predicates.ts';
-import { endsProcess } from '../operations/ends-process.ts';
 import { pathSemanticsOf } from '../paths/semantics.ts';
 import { PathWalker } from '../paths/walk-paths.ts';
 
 /** Whether, with the arguments in its frame, a failure in the function can reach `process.exit` but is never thrown. */
 export function exitsOnFailure(program: Program, fn: Pick<FunctionValue, 'unit' | 'function' | 'frame'>): boolean {
   const { unit, function: id, frame } = fn;
-  const exitCalls = unit.callsIn(id).filter((call) => endsProcess(program, unit, call));
+  const exitCalls = unit.callsIn(id).filter((call) => endsProcess(program, { unit, call }));
   if (exitCalls.length === 0) return false;
   const semantics = pathSemanticsOf({ program, unit, function: id });
   const walker = new PathWalker({

@@ -2,9 +2,9 @@
 import { DISCONNECTED_STATUS } from '../../../link/heuristics/index.ts';
 import { enclosing, isAwaited, nodesIn, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import type { Program } from '../../../link/values/index.ts';
+import { endsProcess } from '../../../models/calls/index.ts';
 import { isConnectCall } from '../conditions/names.ts';
 import { testsOf } from '../conditions/path.ts';
-import { endsProcess } from '../operations/ends-process.ts';
 import { hasFailureEvent, type Cycle } from './cycles.ts';
 import type { RecursiveRetry } from './recognise.ts';
 
@@ -44,7 +44,7 @@ function alwaysExitsOnRejection(program: Program, unit: FileUnit, call: CallEven
   const statement = enclosing(unit, call).findLast(({ region, block }) => region.kind === 'try' && region.block === block)?.region;
   if (!isAwaited(call) || statement?.kind !== 'try') return false;
   const handler = statement.catch?.body ?? [];
-  const exitIndex = handler.findIndex((node) => node.kind === 'call' && endsProcess(program, unit, node));
+  const exitIndex = handler.findIndex((node) => node.kind === 'call' && endsProcess(program, { unit, call: node }));
   return (
     exitIndex >= 0 && !nodesIn(handler.slice(0, exitIndex)).some(({ kind }) => ['return', 'throw', 'continue', 'break'].includes(kind))
   );
