@@ -68,7 +68,11 @@ export function judgeEvidence(evidence: ReviewEvidence, judging: Judging, world?
   );
   const warnings = [...judged.looked.warnings, ...resultOf(evidence.inventory).warnings];
   const notes = [...judged.looked.notes, ...misplacedAnswers(root, judged, paths, fileSystem), ...evidence.notes];
-  const review: Review = { ...judged, looked: { ...judged.looked, warnings, notes }, ...(run && { scope: scopeOf(paths) }) };
+  // A fault that concerns no single file has the path `.`.
+  const faulty = warnings.flatMap(({ path, internal }) => (internal && path === '.' ? path : []));
+  const notCheckedInFull = [...new Set([...faulty, ...(judged.looked.notCheckedInFull ?? [])])];
+  const looked = { ...judged.looked, warnings, notes, ...(notCheckedInFull.length > 0 && { notCheckedInFull }) };
+  const review: Review = { ...judged, looked, ...(run && { scope: scopeOf(paths) }) };
   return since === undefined ? review : { ...review, changes: changesSince(since, review, evidence, judging) };
 }
 

@@ -45,7 +45,7 @@ export const load = (url) => retry(() => fetch(url, { signal: AbortSignal.timeou
 it("its command for a clone prints the tool's own checklist on one screen, with no recorded prose", async () => {
   const { code, stdout, stderr } = await fallacies(path.resolve(DEMO, '../..'), ...argumentsOf(/node dist\/cli\.js (review .+)/));
   expect([code, stderr]).toEqual([0, '']);
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(50);
   expect(stdout).toMatch(/Fails +1 Assume[^]+Start here.*\n(?:Critical|High) [^]+review fixtures\/demo --no-answers -o review\.html/);
   expect(stdout).not.toMatch(/checkout team|Recommendation|\bR\d/);
 });

@@ -79,7 +79,7 @@ export const riskKinds = {
     fix: cures.outbox.variants.publish,
   },
   'floating-publish': {
-    title: 'Nothing waits for a publish or call to finish',
+    title: 'A publish or call is not awaited',
     family: 'publishing',
     impact: 'messages',
     severity: 'high',

@@ -69,6 +69,13 @@ export function faultsOf(
   return faults.sort((a, b) => Number(isOwn(b.work)) - Number(isOwn(a.work)));
 }
 
+/** The first fault, or a problem of the same severity that has more places. */
+export function worstOf([first, ...others]: readonly Fault[]): Fault | undefined {
+  if (first?.work.kind !== 'problem') return first;
+  const size = ({ places }: Fault): number => new Set(places.map(lineKey)).size;
+  return others.reduce((worst, one) => (one.severity === first.severity && size(one) > size(worst) ? one : worst), first);
+}
+
 /** `Reads have no limit (high, list.ts:9 and 2 more). And 1 more` */
 export function faultsText(faults: readonly Fault[], number: number, review: Review, label: PlaceNamer): string {
   const texts = faults.map(({ work: { kind, id, title, guidelines }, severity, places }) => {
@@ -97,19 +104,24 @@ export function plainTitle(title: string): string {
 
 const isWhole = ({ timeout }: PageDependency): boolean => timeout === 'no timeout';
 
+/** The dependencies that the problem of missing timeouts names. */
+function untimedIn({ systemRisks, pageDependencies }: Review): readonly PageDependency[] {
+  const peers = systemRisks.find(({ id }) => id === 'no-timeout')?.peers ?? [];
+  return peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
+}
+
 /** The fault's title, or its share where that is known: `No timeout on 1 of 7 dependencies`. */
-export function briefFault({ work: { kind, id, title } }: Fault, { pageDependencies }: Review): string {
-  const untimed = kind === 'problem' && id === 'no-timeout' ? pageDependencies.filter(({ lacksTimeout }) => lacksTimeout) : [];
+export function briefFault({ work: { kind, id, title } }: Fault, review: Review): string {
+  const untimed = kind === 'problem' && id === 'no-timeout' ? untimedIn(review) : [];
   if (untimed.length === 0) return plainTitle(title);
-  const { length } = pageDependencies.filter(({ isPackage }) => !isPackage);
+  const { length } = review.pageDependencies.filter(({ isPackage }) => !isPackage);
   const share = length === 1 ? 'the only dependency' : `${untimed.length} of ${length} dependencies`;
   return `No timeout on ${untimed.some(isWhole) ? '' : 'some calls to '}${share}`;
 }
 
 /** `No timeout on Redis (13 entry points wait for it) and some calls to Bull`. Undefined if no dependency can be named. */
-function untimedText({ systemRisks, pageDependencies }: Review): string | undefined {
-  const peers = systemRisks.find(({ id }) => id === 'no-timeout')?.peers ?? [];
-  const untimed = peers.flatMap((peer) => pageDependencies.filter(({ name, lacksTimeout }) => name === peer && lacksTimeout));
+function untimedText(review: Review): string | undefined {
+  const untimed = untimedIn(review);
   if (untimed.length === 0) return undefined;
   const waiting = ({ users = [] }: PageDependency): number => users.flatMap(({ entryPoints = [] }) => entryPoints).length;
   const counted = untimed.filter((one) => isWhole(one) && waiting(one) > 0 && one.awaitedByText === undefined);
@@ -147,11 +159,10 @@ export function notSeenIn({ items }: GuidelineReview, review: Review, label: Pla
 }
 
 /** `3 functions write in separate steps (pay.ts:37)`, for each question with open places. */
-export function hotspotsIn(number: number, { pageQuestions }: Review, label: PlaceNamer): readonly Said[] {
+export function hotspotsIn(number: number, { pageQuestions }: Review, label: PlaceNamer): readonly string[] {
   return pageQuestions.flatMap(({ guideline, places, summary }) => {
     const open = places.filter(({ state }) => state === 'open');
-    const brief = summary ?? count(open.length, 'hotspot');
-    return guideline === number && open[0] ? { text: `${brief} (${label([open[0].at])})`, brief } : [];
+    return guideline === number && open[0] ? `${summary ?? count(open.length, 'hotspot')} (${label([open[0].at])})` : [];
   });
 }
 

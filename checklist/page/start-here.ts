@@ -24,15 +24,16 @@ export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun |
   const owners = new Map(reviewed.hotspots.map(({ fingerprint, location }) => [fingerprint, ownerOf(placeOf(location))]));
   for (const risk of systemRisks) for (const site of failingSites(risk, guidelines)) ownerOf(site);
   const hotspots = guidelines.flatMap(({ items }) => items.flatMap((item) => item.hotspots ?? []));
-  const edgeOfCall = new Map(
-    system.edges.flatMap((edge) =>
-      edge.calls.flatMap((call) =>
-        OWN_STORES.includes(call.category) ? [] : [call.location, call.origin].map((at) => [siteKey(at), edge] as const),
-      ),
+  const outsideCalls = system.edges.flatMap(({ peer, calls }) =>
+    calls.flatMap(({ category, location, origin }) =>
+      OWN_STORES.includes(category) ? [] : [location, origin].map((at) => ({ at, peer })),
     ),
   );
-  const outsideTarget = ({ repeats }: Hotspot): DependencyModel['peer'] | undefined =>
-    repeats && repeats.kind !== 'incidental' && !repeats.isLastNotice ? edgeOfCall.get(siteKey(repeats.location))?.peer : undefined;
+  const callsAt = Map.groupBy(outsideCalls, ({ at }) => siteKey(at));
+  const outsideTargets = ({ repeats }: Hotspot): readonly DependencyModel['peer'][] => {
+    const calls = repeats && repeats.kind !== 'incidental' && !repeats.isLastNotice ? callsAt.get(siteKey(repeats.location)) : [];
+    return (calls ?? []).map(({ peer }) => peer);
+  };
   const siteOf = riskSites(reviewed);
 
   function problemWords({ id, at, text }: AgendaEntry): Words {
@@ -50,15 +51,16 @@ export function namedAgenda(review: Review, reviewed: Reviewed, run: ReviewRun |
     // A list of hotspots puts the worker's label first. Here the function or the entry point says where it is.
     const { observation = listed } = hotspot;
     const text = listed.endsWith(observation) ? observation : listed;
-    const target = outsideTarget(hotspot);
-    const dependency = target?.isUnresolved === true ? undefined : target?.name;
+    // The call in a shared helper has the hosts of all its callers.
+    const [host, ...others] = new Set(outsideTargets(hotspot).map(({ name, isUnresolved }) => (isUnresolved ? undefined : name)));
+    const dependency = others.length === 0 ? host : undefined;
     const sentence = dependency === undefined || text.includes(dependency) ? text : `${text} The write goes to ${dependency}.`;
     const context = system.contextOf?.(hotspot.location);
     const entries = system.services.flatMap((service) => entriesReaching(service, placeKey(at), [], context));
     return { text: locatedIn(sentence, owners.get(id), entries, at.path), ...(dependency !== undefined && { dependency }) };
   }
 
-  return pageAgenda(review, system, (hotspot) => outsideTarget(hotspot) !== undefined).map((entry) => {
+  return pageAgenda(review, system, (hotspot) => outsideTargets(hotspot).length > 0).map((entry) => {
     if (entry.kind === 'risk') return entry;
     return { ...entry, ...(entry.kind === 'problem' ? problemWords(entry) : hotspotWords(entry)) };
   });

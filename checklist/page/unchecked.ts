@@ -6,6 +6,7 @@ import { someOf } from './naming.ts';
 import { NO_REMOTE_CALL } from './opening.ts';
 
 const MAX_NAMED = 2;
+const STOPPED = 'A fault stopped a part of the analysis';
 /** "Trade-offs are explicit" is about documents, and needs no code. */
 const NEEDS_NO_CODE = 10;
 
@@ -13,6 +14,8 @@ const NEEDS_NO_CODE = 10;
 export function whyUnchecked({ number, items }: GuidelineReview, review: Review): Said | undefined {
   if (number === NEEDS_NO_CODE) return undefined;
   const { blindSpots } = review;
+  const hasFault = blindSpots.some(({ kind, path }) => kind === 'internal fault' && path === '.');
+  if (hasFault) return { brief: STOPPED, text: STOPPED };
   const bearing = blindSpots.filter(
     ({ guidelines, blocks }) => guidelines?.includes(number) ?? items.some(({ id }) => blocks.includes(id)),
   );

@@ -4,7 +4,7 @@ import type { Step } from './check/ways-out.ts';
 
 /** Why a run cannot vouch for the code. */
 export interface Incomplete {
-  /** The files and folders that were not checked in full. None if the run found no file to judge. */
+  /** The files and folders that were not checked in full, where `.` stands for a fault that concerns no single file. None if the run found no file to judge. */
   readonly paths: readonly string[];
 }
 
@@ -17,11 +17,20 @@ export function notCheckedClause(files: number): string {
 
 /** Completes the sentence that "Incomplete" begins. */
 export function incompleteClause({ paths }: Incomplete): string {
-  return paths.length === 0 ? 'no file was judged' : `${notCheckedClause(paths.length)}, so findings may be missing`;
+  if (paths.length === 0) return 'no file was judged';
+  const files = filesOf({ paths }).length;
+  const causes = [paths.length > files && 'a fault in fallacies stopped a part of the analysis', files > 0 && notCheckedClause(files)];
+  return `${causes.filter(Boolean).join(', and ')}, so findings may be missing`;
 }
 
+export const filesOf = ({ paths }: Incomplete): readonly string[] => paths.filter((path) => path !== '.');
+
+export const REPORT_THE_FAULT = 'The warnings give the cause. Please report it.';
+
 /** Names the files, as the entry of the settings that leaves them out. */
-export function incompleteSteps({ paths }: Incomplete): readonly Step[] {
+export function incompleteSteps(incomplete: Incomplete): readonly Step[] {
+  const paths = filesOf(incomplete);
+  if (paths.length === 0 && incomplete.paths.length > 0) return [{ text: REPORT_THE_FAULT, code: [] }];
   if (paths.length === 0)
     return [{ text: 'Check the path and the settings. A repository without server code does not need this check.', code: [] }];
   const globs = paths.slice(0, MAX_NAMED).map((path) => JSON.stringify(globOf(path)));

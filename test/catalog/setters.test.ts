@@ -148,9 +148,10 @@ const ways = catalog.flatMap((library) =>
       });
       const rows = factsOf(library, [...path, ...(request?.steps ?? [])])?.options ?? [];
       const fitting = rows.filter((row) => fits(row) && row.coverage !== 'connect' && row.ineffective === undefined);
-      // A request that does not start from the value cannot show its setter, so that form is written out.
-      const isApart = request !== undefined && request.from === undefined && path.some(({ operation }) => operation?.is === 'client');
-      const options = isApart && name.endsWith('(…)') ? [] : fitting.filter((row) => limitsCall(library, row));
+      // Another client adopts this one and sends its requests. fixtures/cases/safeguarded has such a setter.
+      const isAdopted = request?.steps.some(({ operation }) => operation?.is === 'client' && operation.adopts !== undefined) === true;
+      if (isAdopted && request.from === undefined) return { name, hasOption: false, control: {}, edited: [] };
+      const options = fitting.filter((row) => limitsCall(library, row));
       return {
         name,
         hasOption: rows.length === 0 ? name.includes(' = ') : fitting.length > 0,
@@ -184,11 +185,6 @@ describe.each(ways.filter(({ edited }) => edited.length > 0))('$name', ({ contro
 });
 
 const WRITTEN_OUT: Readonly<Record<string, readonly [before: string, edit: string, after: string]>> = {
-  'adyen client .setTimeouts': [
-    "import { CheckoutAPI, Client } from '@adyen/api-library'; const client = new Client({ environment: 'TEST' });",
-    'client.setTimeouts(4000);',
-    'await new CheckoutAPI(client).PaymentsApi.payments({});',
-  ],
   'etcd3 client .namespace()': [
     "import { Etcd3 } from 'etcd3'; const etcd = new Etcd3({",
     'defaultCallOptions: (context) => (context.isStream ? {} : { deadline: Date.now() + 4000 })',

@@ -76,11 +76,44 @@ it.each<[string, () => unknown]>([
   ['a check', () => vi.spyOn(checks, 'quorums').mockImplementation(fail)],
 ])('makes a fault in %s a blind spot of the review', async (_, inject) => {
   inject();
-  const { findings, blindSpots } = buildReview(await analyse({ root: repository() }));
+  const { findings, blindSpots, looked } = buildReview(await analyse({ root: repository() }));
   const faults = blindSpots.filter(({ kind }) => kind === 'internal fault');
   expect(findings).toMatchObject([{ rule: 'require-timeout' }]);
   expect(faults).toHaveLength(1);
   expect(faults[0]?.blocks).not.toEqual([]);
+  expect(looked.notCheckedInFull).toEqual([faults[0]?.path]);
+});
+
+it.each(['brief', 'md', 'summary', 'html'])('opens the %s review with a fault that concerns no single file', async (format) => {
+  vi.spyOn(World.prototype, 'topology').mockImplementation(fail);
+  const root = repository();
+  const { stdout, stderr, code } = await fallacies(root, 'review', '--format', format);
+  expect(stdout).toMatch(/Incomplete\W+(?:strong> )?a fault in fallacies stopped a part of the analysis/);
+  expect(stdout).toContain('Not checked');
+  expect(stderr).not.toContain('"ignore"');
+  expect([code, (await fallacies(root, 'review', '--format', format, '--fail-on', 'high')).code]).toEqual([0, 2]);
+});
+
+it('traces a CDK list that spreads itself', async () => {
+  const root = scratch({
+    '.git/': '',
+    'package.json': '{ "dependencies": { "aws-cdk-lib": "2" } }',
+    'cdk.json': '{ "app": "node infra/app.ts" }',
+    'infra/app.ts': `import { App, Stack } from 'aws-cdk-lib';
+      import { NodejsFunction } from 'aws-cdk-lib/aws-lambda-nodejs';
+      class Tickets extends Stack {
+        constructor(scope, props) {
+          props.prefix = [...(props.prefix ?? []), 'tickets'];
+          super(scope, 'tickets');
+          new NodejsFunction(this, props.prefix.join('-'), { entry: 'src/handler.ts' });
+        }
+      }
+      new Tickets(new App(), {});`,
+    'src/handler.ts': "export const handler = () => fetch('https://stock.acme.dev');",
+  });
+  const { looked, services } = JSON.parse((await fallacies(root, 'review', '--format', 'json')).stdout);
+  expect(looked.warnings).toEqual([]);
+  expect(services).toHaveLength(1);
 });
 
 it('keeps no intermediate result of a cycle that throws in a later round', () => {

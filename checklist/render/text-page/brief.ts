@@ -1,7 +1,7 @@
 /** The first screen of the checklist page, for a terminal. It has one fact to a line, in fixed columns, and cuts no text. */
 import type { AgendaEntry, Review } from '../../model/review.ts';
 import { visible } from '../../../src/base/visible.ts';
-import { incompleteClause } from '../../../src/report/incomplete.ts';
+import { filesOf, incompleteClause, REPORT_THE_FAULT } from '../../../src/report/incomplete.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { createPalette, type Palette } from '../../../src/report/palette.ts';
 import { oneLine } from '../../../src/report/sentences.ts';
@@ -61,7 +61,8 @@ function headLines(review: Review, { bold, dim }: Palette, width: number): reado
 function noticeLines(review: Review, { red, yellow, bold }: Palette, width: number): readonly string[] {
   const { changes, nothingFound, looked } = review;
   const { notCheckedInFull: paths = [] } = looked;
-  const more = paths.length > NAMED_FILES && `and ${paths.length - NAMED_FILES} more`;
+  const files = filesOf({ paths });
+  const more = files.length > NAMED_FILES && `and ${files.length - NAMED_FILES} more`;
   const notice = (label: string, ...texts: readonly (string | false | undefined)[]): readonly string[] =>
     hanging(
       label,
@@ -69,7 +70,8 @@ function noticeLines(review: Review, { red, yellow, bold }: Palette, width: numb
       texts.map((text) => visible(oneLine(spaced(text)))),
       width,
     );
-  const incomplete = [incompleteClause({ paths }), ...paths.slice(0, NAMED_FILES), more, COMPLETE_IT.replaceAll('`', '')];
+  const step = files.length > 0 ? COMPLETE_IT.replaceAll('`', '') : REPORT_THE_FAULT;
+  const incomplete = [incompleteClause({ paths }), ...files.slice(0, NAMED_FILES), more, step];
   return [
     ...(paths.length > 0 ? notice(red('✖ Incomplete'), ...incomplete) : []),
     ...notice(yellow('▲ Little was seen'), nothingFound),

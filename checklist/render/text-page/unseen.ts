@@ -3,7 +3,7 @@ import type { BlindSpot, Review, ServiceDependency } from '../../model/review.ts
 import { groupBy } from '../../../src/base/group-by.ts';
 import { MANY_UNRESOLVED_IMPORTS } from '../../model/unresolved-imports.ts';
 import { stepFor } from '../../model/blind-spot-step.ts';
-import { incompleteClause } from '../../../src/report/incomplete.ts';
+import { filesOf, incompleteClause, REPORT_THE_FAULT } from '../../../src/report/incomplete.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import { type Markup } from '../markup.ts';
 import { firstOf } from '../phrases.ts';
@@ -84,8 +84,9 @@ function mainGaps(review: Review, { text, code }: Markup): readonly (readonly [s
 /** For the very top of every format. Empty if each file was checked in full. */
 export function incompleteLine({ looked: { notCheckedInFull: paths = [] } }: Review, markup: Markup): string {
   if (paths.length === 0) return '';
-  const files = firstOf(paths.map(markup.code), MAX_LISTED);
-  return `${markup.strong('Incomplete:')} ${incompleteClause({ paths })}: ${files}. ${withCodeSpans(COMPLETE_IT, markup)}`;
+  const files = filesOf({ paths }).map(markup.code);
+  const rest = files.length > 0 ? `: ${firstOf(files, MAX_LISTED)}. ${withCodeSpans(COMPLETE_IT, markup)}` : `. ${REPORT_THE_FAULT}`;
+  return `${markup.strong('Incomplete:')} ${incompleteClause({ paths })}${rest}`;
 }
 
 /** For the top of the page: the gaps, and a step for the largest. Empty if there is nothing. */

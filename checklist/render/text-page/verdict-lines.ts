@@ -4,9 +4,10 @@ import type { InPlace } from '../../model/review.ts';
 import { visible } from '../../../src/base/visible.ts';
 import { count } from '../../../src/report/markdown-text.ts';
 import type { Palette } from '../../../src/report/palette.ts';
+import { oneLine } from '../../../src/report/sentences.ts';
 import { columnsOf, wrap } from '../../../src/report/wrap.ts';
 import { openHotspots } from '../html/layout/tally.ts';
-import { capitalised } from '../phrases.ts';
+import { capitalised, placeLabel } from '../phrases.ts';
 import { terminalMarkup } from '../terminal-markup.ts';
 import { rowTexts } from './verdicts.ts';
 import type { Glance } from './work.ts';
@@ -44,19 +45,25 @@ export function verdictLines(glances: readonly Glance[], palette: Palette, width
   });
 }
 
-/** One fact for each row. What is in place is added where the row has no verdict, or where the terminal is wide. */
+/** Each row has one fact and its place, or asks its question. What is in place is added beside no fault, or where the terminal is wide. */
 export function briefVerdictLines(glances: readonly Glance[], palette: Palette, width: number): readonly string[] {
-  const besideTitles = TITLE_COLUMN + Math.max(...glances.map(({ title }) => visible(title).length)) + 2;
+  const column = width >= WIDE ? TITLE_COLUMN + Math.max(...glances.map(({ title }) => visible(title).length)) + 2 : TITLE_COLUMN;
   return glances.flatMap((glance) => {
-    const { verdict, label, reason, fact, inPlace = [] } = glance;
-    const hasCredit = inPlace.length > 0 && (fact === undefined || label === 'For the team' || width >= WIDE);
+    const { verdict, label, reason, fact, factAt, inPlace = [] } = glance;
+    const hasCredit = inPlace.length > 0 && (fact === undefined || label === 'For the team' || label === 'To judge' || width >= WIDE);
     const credit = hasCredit ? `In place: ${inPlace.map(briefCredit).join(', ')}` : '';
-    const fallback = verdict === 'holds' ? capitalised(reason) : hasCredit ? '' : 'Nothing was found either way';
-    const said = [fact ?? fallback, credit, ratingOf(glance)].map(visible);
+    const said = visible(oneLine(fact ?? (verdict === 'holds' ? capitalised(reason) : rowTexts(glance).ask)));
+    // A path is never broken, so that it can be clicked.
+    const place = factAt ? [' '.repeat(column) + palette.cyan(visible(oneLine(placeLabel(factAt))))] : [];
+    const rest = [credit, ratingOf(glance)].map(visible);
     const [lead, title] = [leadOf(glance, palette), palette.bold(visible(glance.title))];
-    if (width >= WIDE) return hanging(`${lead} ${title}`, besideTitles, said, width);
+    const under = (start: string): readonly string[] =>
+      said === ''
+        ? hanging(start, column, rest, width)
+        : [...hanging(start, column, [said], width), ...place, ...hanging('', column, rest, width)];
+    if (width >= WIDE) return under(`${lead} ${title}`);
     const note = width >= ROOM_FOR_COUNTS ? countOf(glance) : '';
-    return [...withNote(lead, TITLE_COLUMN, title, note && palette.dim(note), width), ...hanging('', TITLE_COLUMN, said, width)];
+    return [...withNote(lead, column, title, note && palette.dim(note), width), ...under('')];
   });
 }
 

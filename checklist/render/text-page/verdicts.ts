@@ -25,22 +25,11 @@ export interface RowTexts {
   readonly rated: string;
   readonly against: string;
   readonly inPlace: string;
-  /** Only a row with nothing else to say states what its items know, and asks its question. */
+  /** Only a row with nothing else to say asks its question. */
   readonly ask: string;
 }
 
-export function rowTexts({
-  verdict,
-  label,
-  reason,
-  against = '',
-  fact,
-  inPlace = [],
-  question,
-  rating,
-  ratedBy,
-  conflicts,
-}: Glance): RowTexts {
+export function rowTexts({ verdict, label, reason, against = '', inPlace = [], question, rating, ratedBy, conflicts }: Glance): RowTexts {
   const credits = [...groupBy(inPlace, ({ where }) => where)].map(
     ([where, same]) => `${LIST.format(same.map(({ name }) => name))} ${where}`,
   );
@@ -51,7 +40,7 @@ export function rowTexts({
     rated: note && `(${note})`,
     against,
     inPlace: inFavour,
-    ask: isSilent ? spaced(fact && `${fact}.`, question && `Ask: ${question}`) : '',
+    ask: isSilent && question !== '' ? `Ask: ${question}` : '',
   };
 }
 
@@ -67,7 +56,7 @@ function afterVerdict(label: VerdictLabel, against: string): string {
 /** The row in one cell: `Fails: No timeout on Redis. In place: timeouts on Stripe` */
 export function verdictCell(glance: Glance, markup: Markup): string {
   const { against, inPlace } = rowTexts(glance);
-  const said = [afterVerdict(glance.label, against || (glance.fact ?? '')), inPlace && `. In place: ${inPlace}`].join('');
+  const said = [afterVerdict(glance.label, against), inPlace && `. In place: ${inPlace}`].join('');
   return labelCell(glance, markup) + markup.text(said);
 }
 

@@ -59,6 +59,8 @@ export class Heap {
   /** `NOT_STATIC` among the items stands for any number of them. */
   itemsOf(value: Abstract): Abstract[] | undefined {
     if (value.is !== 'array' || this.#lists.has(value)) return this.#lists.get(value);
+    // A list may spread itself: `props.names = [...(props.names ?? []), 'waf']`.
+    this.#lists.set(value, [NOT_STATIC]);
     const literal = value.ref.unit.value(value.ref.id);
     const items = (literal?.kind === 'array' ? literal.elements : []).flatMap(({ value: id, spread }) => {
       const item = this.#program.evaluate({ ...value.ref, id });

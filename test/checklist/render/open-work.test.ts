@@ -46,7 +46,7 @@ it('keeps brief short and its paths whole, whatever is recorded', async () => {
   );
   const lines = text.trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(55);
-  expect(lines.filter(({ length }) => length > 80).map((line) => line.trim())).toEqual(Array.from({ length: 3 }, () => `${file}:1`));
+  expect(lines.filter(({ length }) => length > 80).map((line) => line.trim())).toEqual(Array.from({ length: 4 }, () => `${file}:1`));
   expect(text).toMatch(/10 Trade-offs[^]+30 risks[^]+misses most[^]+-o review\.html\n$/);
   expect(text).not.toContain('Fix');
 });

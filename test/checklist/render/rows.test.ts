@@ -70,7 +70,7 @@ it('the reason in the JSON continues its verdict, also where the row has nothing
   const { guidelines } = await json(service());
   expect(guidelines[0].standing).toMatchObject({ verdict: 'not decided', reason: 'no fault seen, but rules check only a part' });
   expect(guidelines[0].standing).not.toHaveProperty('against');
-  expect(guidelines[3].standing).toMatchObject({ verdict: 'not decided', reason: 'no decision by the clock was seen' });
+  expect(guidelines[3].standing).toMatchObject({ verdict: 'not decided', reason: 'the code says nothing either way' });
   expect(guidelines[8].standing).toMatchObject({ verdict: 'not seen', reason: 'a health check; a shutdown handler' });
   expect(guidelines[9].standing).toMatchObject({ verdict: 'not decided', reason: 'Not seen: recent decision records' });
 });
@@ -145,7 +145,7 @@ describe('a rating', () => {
     const root = service();
     await rate(root, 'G4', 'met');
     const old = { ...(await json(root)), service: 'shop', recordScope: undefined };
-    expect(toChecklist(old)).toMatch(/^\| \*\*4\\\. [^|]+\| For the team\. No decision by the clock was seen \|/m);
+    expect(toChecklist(old)).toMatch(/^\| \*\*4\\\. [^|]+\| For the team \|/m);
   });
 });
 
@@ -190,26 +190,40 @@ describe('"Not checked"', () => {
   });
 });
 
-it.each([
-  ['{}', true],
-  ['{ signal: globalThis.signal }', false],
-])('says of a call with the options %s that no timeout was seen: %s', async (options, isSaid) => {
-  const root = service('', {
-    'main.js': `const app = require('express')();\n${route('rates', call('rates', options))}\napp.listen(3000);`,
+describe('a row in the terminal', () => {
+  const rowOf = async (root, number) =>
+    new RegExp(` ${number} [A-Z].+\\n((?: {20}.+\\n)+)`)
+      .exec(await page(root, 'brief'))[1]
+      .trim()
+      .split(/\n +/);
+  const POOL = "const db = new (require('pg').Pool)({ query_timeout: 900 }).on('error', console.error);";
+
+  it('asks its question if it has nothing to say, as on the page', async () => {
+    const root = service("app.get('/health', (req, res) => res.end());");
+    expect((await rowOf(root, 6)).join(' ')).toBe('Ask: Can two requests both pass a check before either writes?');
+    expect(await row(root, 6)).toContain('For the team | Ask: Can two requests');
+    expect(await page(root, 'brief')).not.toContain('Kubernetes');
   });
-  expect((await row(root, 8)).includes('No request timeout was seen')).toBe(isSaid);
-});
 
-it('a row whose items know nothing for certain says what they could not decide', async () => {
-  const root = service("app.get('/health', (req, res) => res.end());\nprocess.on('SIGTERM', () => globalThis.stop());");
-  expect(await standing(root, 9)).toMatchObject({ label: 'For the team', fact: 'The shutdown code of shop could not be followed' });
-});
+  it("shows its first hotspot's sentence and path", async () => {
+    const writes = `await db.query("update returns set state = 'accepted' where id = $1", [req.body.id]);
+      await db.query('insert into vouchers (return_id) values ($1)', [req.body.id]); res.end()`;
+    const lines = await rowOf(service(`${POOL}\n${route('returns', writes)}`), 7);
+    expect(lines.join(' ')).toMatch(/^POST \/returns writes returns and vouchers .+ main\.js:\d$/);
+  });
 
-it('a row with nothing else to say states what its items know, unless a person answered them', async () => {
-  const root = service();
-  expect(await row(root, 6)).toContain('For the team | No lock was seen. Ask: ');
-  await answerBatch(root, [{ id: '6.1', answer: 'n/a', why: 'The locks are in another repository' }]);
-  expect(await row(root, 6)).toContain('For the team | Ask: ');
+  it('shows the problem with most places among those of one severity, and its path', async () => {
+    const floating = ['a', 'b', 'c'].map((name) =>
+      route(name, `fetch('https://log.example.com/${name}', { method: 'POST', ...${LIMIT} })`),
+    );
+    const untimed = ['d', 'e', 'f'].map((name) => route(name, call(name, '{}')));
+    const [mostFloat, mostUntimed] = [
+      [...floating, untimed[0]],
+      [floating[0], ...untimed],
+    ].map((routes) => service(routes.join('\n')));
+    expect(await rowOf(mostFloat, 1)).toEqual(['A publish or call is not awaited', 'main.js:3']);
+    expect(await rowOf(mostUntimed, 1)).toEqual(['No timeout on 3 of 5 dependencies', 'main.js:4']);
+  });
 });
 
 it.each(['md', 'html', 'checklist'])('%s says once whose checklist this is', async (format) => {

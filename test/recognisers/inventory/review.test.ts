@@ -85,7 +85,7 @@ describe('the inventory of a review', () => {
     expect(one.review.inventory).toEqual(cold.review.inventory.slice(1));
   });
 
-  it('reports a fault of its own, which changes nothing else and is not cached', async () => {
+  it('reports a fault of its own, which makes the review incomplete and is not cached', async () => {
     const root = serviceWith(service('/orders'));
     const argv = ['--cache-location', scratch(), '--strict-input'];
     const broken = vi.spyOn(Effort.prototype, 'within').mockImplementation((kind, work) => {
@@ -107,7 +107,7 @@ describe('the inventory of a review', () => {
       pageQuestions: faulty.review.pageQuestions,
       guidelines: sound.review.guidelines.map((one) => ({ ...one, standing: expect.anything() as unknown })),
       progress: { ...sound.review.progress, places: { open: 0, settled: 0, risk: 0 } },
-      looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings },
+      looked: { ...sound.review.looked, warnings: faulty.review.looked.warnings, notCheckedInFull: ['.'] },
     });
   });
 });
