@@ -77,7 +77,9 @@ it('does not warn about an outer root with only tooling, since its services have
 });
 
 it('warns in a repository without sources', async () => {
-  expect((await fallacies(scratch({ '.git/': '' }), 'check', '--all-roots')).stderr).toContain('no file was judged');
+  expect((await fallacies(scratch({ '.git/': '' }), 'check', '--all-roots')).stdout).toContain(
+    'No TypeScript or JavaScript source was found',
+  );
 });
 
 it('names the root whose baseline is damaged, and exits with 2', async () => {

@@ -115,7 +115,7 @@ describe('the exit code of check', () => {
     });
     expect(await runCli(['check'], { analysis: analysis({ files: [] }) })).toMatchObject({
       code: 2,
-      stdout: expect.stringMatching(/^no source files\nIncomplete: /) as string,
+      stdout: expect.stringMatching(/^Incomplete: no file was judged/) as string,
     });
   });
 

@@ -10,14 +10,17 @@ const WARNING = /^warning: no file was judged: 1 file is tooling code \(scripts\
 const settings = (value: object) => ({ 'package.json': JSON.stringify({ fallacies: value }, undefined, 2) });
 
 describe('a run that judges no file', () => {
-  it.each(['check', 'check --quiet', 'fix', 'review'])('says why in %s', async (command) => {
+  it.each(['check --format json', 'check --quiet', 'fix', 'review'])('says why in %s', async (command) => {
     expect((await fallacies(scratch(ONLY_TOOLING), ...command.split(' '))).stderr).toMatch(WARNING);
   });
 
-  it('warns from the cache too', async () => {
+  it('says so once in the terminal, also from the cache', async () => {
     const [root, cache] = [scratch(ONLY_TOOLING), scratch()];
-    await fallacies(root, 'check', '--cache-location', cache);
-    expect((await fallacies(root, 'check', '--cache-location', cache)).stderr).toMatch(WARNING);
+    for (const _run of ['fresh', 'cached'])
+      expect(await fallacies(root, 'check', 'scripts/seed.ts', '--cache-location', cache)).toMatchObject({
+        stdout: expect.stringMatching(/^Nothing to check: .+\n {2}1 file is tooling code .+--context tooling\.\n$/),
+        stderr: '',
+      });
   });
 
   it('ends with either override that the warning names', async () => {

@@ -65,6 +65,7 @@ describe('hotspots', () => {
       'no findings in 2 files; 2 open hotspots for a person to judge: --show hotspots',
     );
     expect((await checkJson(root, 'src/a.js')).summary.hotspots).toBe(1);
+    expect((await fallacies(root, 'check', 'src/a.js')).stdout).toMatch(/1 open hotspot for a person to judge(?!:)/);
   });
 
   it('are only counted in a failing run, and otherwise listed after findings, three at most, unless the run is quiet', async () => {

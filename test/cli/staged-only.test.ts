@@ -76,7 +76,7 @@ describe('check --staged-only', () => {
     const run = () => fallacies(root, 'check', ...HOOK, '--fail-on-empty', '--strict-input');
     const passed = {
       code: 0,
-      stdout: expect.stringMatching(/^nothing to judge: no staged file of context server\nNothing to check: /) as string,
+      stdout: expect.stringMatching(/^Nothing to check: /) as string,
     };
     expect(await run()).toMatchObject(passed);
     stage(root, 'README.md', 'Orders');

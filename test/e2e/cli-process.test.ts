@@ -72,8 +72,8 @@ describe('the built command', () => {
   it('says that there is nothing in an empty repository', () => {
     expect(runDist(['check'], { cwd: scratch({ '.git/': '' }) })).toMatchObject({
       code: 2,
-      stdout: expect.stringContaining('no source files\nIncomplete: no file was judged.\n') as string,
-      stderr: expect.stringMatching(/^warning: no file was judged: .*\n$/) as string,
+      stdout: expect.stringContaining('Incomplete: no file was judged.\n  No TypeScript or JavaScript source was found.') as string,
+      stderr: '',
     });
   });
 

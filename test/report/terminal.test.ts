@@ -115,11 +115,8 @@ describe('the terminal report', () => {
     );
   });
 
-  it('says when there was nothing to judge', () => {
-    expect(print({ files: [] })).toBe('no source files\n');
-    expect(print({ files: [file('a.test.ts', { context: 'test', judged: false })] })).toBe(
-      'nothing to judge: no file of context server among 1 file\n',
-    );
+  it('has totals only if a file was judged', () => {
+    expect(print({ files: [file('a.test.ts', { context: 'test', judged: false })] })).toBe('');
     expect(print({ files: [file('a.ts'), file('b.ts')] })).toBe('no findings in 2 files\n');
   });
 

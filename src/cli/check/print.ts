@@ -46,7 +46,8 @@ export async function print(input: Input, compared: Compared, decision: Decision
   const report = reportOf(input, compared, decision);
   const text = render(report, input, compared, outcome, io);
   const hasVerdict = format === 'terminal' && !quiet;
-  const verdict = hasVerdict ? toVerdict(outcome, terminalStyle(options, io)) : '';
+  const saysWhyEmpty = hasVerdict && output === undefined && report.summary.filesJudged === 0;
+  const verdict = hasVerdict ? toVerdict({ ...outcome, ...(saysWhyEmpty && { whyEmpty }) }, terminalStyle(options, io)) : '';
   await deliver(output === undefined ? text : text + verdict, output, forFormat(io, format));
   if (summaryFile !== undefined) await deliver(toJobSummary(report, forCi(outcome, options, io)), summaryFile, io);
   await io.stderr.write(
@@ -54,7 +55,7 @@ export async function print(input: Input, compared: Compared, decision: Decision
       ? toWarnings(essentialWarnings(compared, options), compared.placeNotes)
       : toWarnings(report.warnings, [...report.notes, ...eslintNote(sources.root)]),
   );
-  await warnIfEmpty(whyEmpty, io);
+  if (!saysWhyEmpty) await warnIfEmpty(whyEmpty, io);
   await warnOfFaultyComments(compared.analysis, options, io);
   // After the warnings, so that it is the last thing on the screen.
   if (output === undefined && verdict !== '') await deliver(verdict, undefined, forFormat(io, format));

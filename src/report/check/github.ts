@@ -43,7 +43,7 @@ export function toGithub(report: CheckReport, outcome: Outcome, pathPrefix: stri
     ...places.map((place) => placeAnnotation(place, launcher)),
     ...drafts,
   ];
-  const closing = [...closedLines(report).map(visible), summaryLine(report)];
+  const closing = [...closedLines(report).map(visible), summaryLine(report)].filter(Boolean);
   return `${[...annotations, ...closing].join('\n')}\n${toVerdict(outcome, { colours: false, width: undefined })}`;
 }
 

@@ -24,7 +24,7 @@ export function toJobSummary(report: CheckReport, outcome: Outcome, { complete =
   const blocks = [
     ...verdictsOf(outcome).flatMap(verdictBlocks),
     ...fixFirstList(report),
-    ...summaryLine(report).split('\n').reverse().map(text),
+    ...summaryLine(report).split('\n').filter(Boolean).reverse().map(text),
     ...firstRows(['Severity', 'Where', 'Rule', 'Finding'], causeRows(report, maxCallers), maxRows),
     ...firstRows(['Severity', 'Where', 'Rule', 'Carried over from'], carriedRows(report), maxRows),
     ...firstRows(['Where', 'Id', 'New hotspot (code for a person to judge)'], placeRows(report, 'new'), maxRows),

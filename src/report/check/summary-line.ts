@@ -10,13 +10,17 @@ const REASONS: Readonly<Record<string, string>> = {
   inPart: 'not checked in full',
 };
 
-/** The totals of a check, below a line each for the routes not followed and the files not judged, if there are any. */
-export function summaryLine(report: CheckReport, unsupportedTypes: readonly string[] = []): string {
-  const { notFollowed } = report.summary;
+/**
+ * The totals of a check, below a line each for the routes not followed and the files not judged, if there are any.
+ * `printed` counts the hotspots above it. A run that judged no file has no totals, since its verdict says that.
+ */
+export function summaryLine(report: CheckReport, printed = report.hotspots?.length ?? 0, unsupportedTypes: readonly string[] = []): string {
+  const { notFollowed, filesJudged } = report.summary;
+  if (filesJudged === 0) return risksText(report);
   return [
     notFollowed === undefined ? '' : `Not followed: ${visible(notFollowed)}`,
     notJudgedText(report.summary, unsupportedTypes),
-    totals(report) + risksText(report) + placesText(report),
+    [totals(report, printed), risksText(report)].filter(Boolean).join('; ') + placesText(report),
   ]
     .filter((line) => line !== '')
     .join('\n');
@@ -37,11 +41,8 @@ function notJudgedText(
 }
 
 /** `12 high, 3 medium in 9 files; 41 places that the rules could not decide: --show unknown`. */
-function totals({ summary, unknown, hotspots, contexts }: CheckReport): string {
-  const { filesRead, filesJudged, suppressed, baselined = 0, preexisting = 0, unchanged = 0, internalFaults = 0 } = summary;
-  if (filesRead === 0) return 'no source files';
-  if (filesJudged === 0 && summary.stagedOnly) return `nothing to judge: no staged file of context ${contexts.join(' or ')}`;
-  if (filesJudged === 0) return `nothing to judge: no file of context ${contexts.join(' or ')} among ${count(filesRead, 'file')}`;
+function totals({ summary, unknown }: CheckReport, printed: number): string {
+  const { suppressed, baselined = 0, preexisting = 0, unchanged = 0, internalFaults = 0 } = summary;
   return [
     foundText(summary),
     summary.stagedOnly ? 'only staged files judged' : '',
@@ -50,7 +51,7 @@ function totals({ summary, unknown, hotspots, contexts }: CheckReport): string {
     baselined > 0 ? `${baselined} in the baseline` : '',
     preexisting > 0 ? `${preexisting} in the merge base` : '',
     unchanged > 0 ? `${unchanged} in unchanged files` : '',
-    hotspotsText(summary.hotspots ?? 0, hotspots !== undefined),
+    hotspotsText(summary.hotspots ?? 0, printed),
     unknownText(summary.unknown, unknown !== undefined),
   ]
     .filter((text) => text !== '')
@@ -67,15 +68,15 @@ function foundText(summary: CheckReport['summary']): string {
   return `${counts.join(', ')} in ${count(filesWithFindings, 'file')}`;
 }
 
-function hotspotsText(hotspots: number, shown: boolean): string {
+function hotspotsText(hotspots: number, printed: number): string {
   if (hotspots === 0) return '';
-  return `${count(hotspots, 'open hotspot')} for a person to judge${shown ? '' : ': --show hotspots'}`;
+  return `${count(hotspots, 'open hotspot')} for a person to judge${printed >= hotspots ? '' : ': --show hotspots'}`;
 }
 
 /** Risks are counted even where no file is judged. */
 function risksText({ summary: { reviewerRisks: risks = 0 }, reviewerRisks: listed, risksError }: CheckReport): string {
-  if (risksError) return '; recorded risks could not be read';
-  return risks === 0 ? '' : `; ${count(risks, 'recorded risk')}${listed ? '' : ': --show risks'}`;
+  if (risksError) return 'recorded risks could not be read';
+  return risks === 0 ? '' : `${count(risks, 'recorded risk')}${listed ? '' : ': --show risks'}`;
 }
 
 function placesText({ places }: CheckReport): string {

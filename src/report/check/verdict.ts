@@ -15,6 +15,8 @@ export interface Outcome {
   /** Why else the run fails, as clauses. */
   readonly otherFailures?: readonly string[];
   readonly judgedNothing?: boolean;
+  /** Why no file was judged, in sentences, where the verdict is to say it. */
+  readonly whyEmpty?: string | undefined;
   readonly incomplete?: Incomplete | undefined;
   /** Old findings were left out. */
   readonly isFiltered?: boolean;
@@ -41,7 +43,13 @@ export interface Verdict {
 }
 
 export function toVerdict(outcome: Outcome, options: VerdictOptions): string {
-  return printVerdicts(verdictsOf(outcome), options);
+  return printVerdicts(withReason(verdictsOf(outcome), outcome), options);
+}
+
+function withReason(verdicts: readonly Verdict[], { whyEmpty }: Outcome): readonly Verdict[] {
+  const last = verdicts.at(-1);
+  if (whyEmpty === undefined || last === undefined) return verdicts;
+  return verdicts.with(-1, { ...last, steps: [{ text: whyEmpty.charAt(0).toUpperCase() + whyEmpty.slice(1), code: [] }, ...last.steps] });
 }
 
 export function printVerdicts(verdicts: readonly Verdict[], { colours, width }: VerdictOptions): string {
