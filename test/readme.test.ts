@@ -8,26 +8,26 @@ import { scratch } from './support/scratch.ts';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 const blocks = marked.lexer(readme).flatMap((token) => (token.type === 'code' ? [String(token.text)] : []));
-const hazards = blocks.find((block) => block.includes('// A remote call')) ?? '';
+const [hazards, corrected] = blocks.filter((block) => block.includes('function checkout'));
 const argumentsOf = (pattern: RegExp) => (pattern.exec(readme)?.[1] ?? '').trim().split(' ');
 
-const CLAIMS = {
-  timeout: 'require-timeout',
-  'idempotency key': 'require-idempotency-key',
-  jitter: 'require-jitter',
-  'wall clock': 'no-wall-clock-ordering',
-  fencing: 'require-fencing',
-};
+const RULES = ['require-timeout', 'require-idempotency-key', 'require-jitter', 'no-wall-clock-ordering', 'require-fencing'];
 
 it('its first command marks exactly what the comments of its example say', async () => {
   const claimed = hazards
     .split('\n')
-    .flatMap((text, index) =>
-      Object.entries(CLAIMS).flatMap(([words, rule]) => (text.includes('//') && text.includes(words) ? `${index + 2} ${rule}` : [])),
-    );
+    .flatMap((text, index) => RULES.flatMap((rule) => (text.includes(rule) ? `${index + 2} ${rule}` : [])));
   const { findings } = await checkJson(scratch({ 'first.js': hazards }), ...argumentsOf(/^npx --no-install fallacies ([^#]+)/m));
   expect(claimed).toHaveLength(5);
   expect(findings.map(({ location, rule }) => `${location.start.line} ${rule}`)).toEqual(claimed);
+});
+
+it('its corrected example passes, and not because a rule cannot decide', async () => {
+  const root = scratch({ 'second.js': corrected });
+  const { findings, unknown } = await checkJson(root, '--show', 'unknown');
+  expect(findings).toEqual([]);
+  // The example does not show the client of `accounts`.
+  expect(unknown.filter(({ rule }) => RULES.includes(rule))).toMatchObject([{ reason: expect.stringContaining('accounts.updateOne') }]);
 });
 
 it('its setting lets missing jitter pass, and still shows it', async () => {
@@ -52,7 +52,7 @@ it("its command for a clone prints the tool's own checklist on one screen, with 
 
 it('its demo has one finding of each rule in the example, and a record that is current', async () => {
   const { findings } = await checkJson(DEMO);
-  expect(findings.map(({ rule }) => rule).sort()).toEqual([...Object.values(CLAIMS), 'no-early-ack'].sort());
+  expect(findings.map(({ rule }) => rule).sort()).toEqual([...RULES, 'no-early-ack'].sort());
   const { stdout, stderr } = await fallacies(DEMO, 'check');
   expect(stdout).toMatch(/A redelivered Stripe event.+\n.+UPDATE gift_cards.+\n +│ +\(ledger\.query is repeated\)\n/);
   expect(stderr + (await fallacies(DEMO, 'review', '--date', DEMO_DATE)).stderr).toBe('');

@@ -76,10 +76,13 @@ export function howDecided(item: Item, showRule: (id: string) => string = (id) =
     Hotspots: listed(hotspotSources(item)),
     [needsPerson ? 'Only a person can answer' : 'Left to a person']: open?.question,
     'Look at': open?.lookAt,
-    'Cannot pass': cannotPassWith.length > 0 ? `Without an answer, if the code has any ${anyOf(cannotPassWith)}.` : undefined,
+    'Cannot pass':
+      cannotPassWith.length > 0
+        ? `If the code has any ${anyOf(cannotPassWith)}, the item stays open until a person answers it.`
+        : undefined,
     'Not applicable':
       appliesWith.length > 0
-        ? `If there is no evidence, and no ${anyOf([...new Set([...appliesWith, ...cannotPassWith])])} is seen.`
+        ? `If the rules have nothing to judge, and the code shows none of these: ${[...new Set([...appliesWith, ...cannotPassWith])].join(', ')}.`
         : undefined,
   };
   return Object.entries(parts).flatMap(([label, text]) => (text === undefined ? [] : [{ label, text }]));

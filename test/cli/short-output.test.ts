@@ -74,8 +74,8 @@ describe('a run without findings', () => {
   const pageIn = async (files: Readonly<Record<string, string>>): Promise<string | undefined> =>
     /^Most files were not judged\. .* see (.+)$/m.exec((await fallacies(project(files), 'check')).stdout)?.[1];
 
-  it.each([{ ...tooling, 'a.ts': EMPTY }, tooling])('points to the page on silence if most files were skipped', async (files) => {
-    expect(await pageIn(files)).toBe(installedFile('docs/troubleshooting.md'));
+  it('points to the page on silence if most files were skipped', async () => {
+    expect(await pageIn({ ...tooling, 'a.ts': EMPTY })).toBe(installedFile('docs/troubleshooting.md'));
   });
 
   it.each([

@@ -13,7 +13,7 @@ const DATABASE_SESSION = 'ends with its session; unsafe behind a pooler in trans
 export function expiryText({ ttl, scope, outsideTransaction, sessionExpires }: LockAcquisition): string {
   switch (ttl.kind) {
     case 'finite':
-      return ttl.ms === undefined ? 'set, time not known' : duration(ttl.ms);
+      return ttl.ms === undefined ? 'expires after an unknown time' : duration(ttl.ms);
     case 'none':
       return ttl.why === undefined ? 'none' : `none: ${ttl.why}`;
     case 'bound':

@@ -59,6 +59,13 @@ describe('two copies of a request', () => {
     expect(await gates(await changed(before, { 'a.js': merged, 'b.js': undefined, 'c.js': using('tides', 'a') }))).toEqual([0, 0]);
   });
 
+  it('are new if a deleted copy stands for only one of the callers that the other gains', async () => {
+    const local = `async function read() {\n${request()}}\n${fn('serve', '  return await read();\n')}`;
+    const before = { 'a.js': fn('plugin', request()), 'b.js': local, 'c.js': fn('serve', request(`, ${LIMIT}`)) };
+    const after = { 'a.js': merged, 'b.js': using('tides', 'a'), 'c.js': using('tides', 'a') };
+    expect(await gates(await changed(before, after))).toEqual([1, 1]);
+  });
+
   it('are new if they are merged with a third that had a timeout', async () => {
     const before = { 'a.js': fn('plugin', request()), 'b.js': fn('serve', request()), 'c.js': fn('serve', request(`, ${LIMIT}`)) };
     expect(await gates(await changed(before, { 'a.js': merged, 'b.js': using('tides', 'a'), 'c.js': using('tides', 'a') }))).toEqual([
