@@ -1,12 +1,15 @@
 /** The names of a flag that says whether a call succeeded. Every pattern that accepts such a flag takes its words from here. */
 import { heuristic } from './define.ts';
 
-const SUCCESS_WORDS = 'ok|success|succeeded|isOk|isSuccess';
+const REPLY_WORDS = 'ok|success';
+const SUCCESS_WORDS = `${REPLY_WORDS}|succeeded|isOk|isSuccess`;
 
 /** A whole name that is a success flag, or one of `others`. */
 const successOr = (others: string, flags?: 'i'): RegExp => new RegExp(`^(?:${SUCCESS_WORDS}|${others})$`, flags);
 
 export const SUCCESS_FLAG = heuristic(new RegExp(`^(?:${SUCCESS_WORDS})$`), ['ok', 'isSuccess'], ['status']);
+/** The flags that speak of the call itself. A `succeeded` in a reply may belong to a job that is still running. */
+export const REPLY_FLAG = heuristic(new RegExp(`^(?:${REPLY_WORDS})$`), ['ok', 'success'], ['succeeded']);
 /** The flag of work that is given to another party. */
 export const HANDED_OVER_FLAG = heuristic(successOr('(?:is)?(?:sent|delivered)|isSucceeded', 'i'), ['ok', 'sent'], ['status']);
 export const BODY_STATUS_FIELD = heuristic(successOr('status|code|err(or)?s?(_?code)?', 'i'), ['errors', 'errcode'], ['items']);

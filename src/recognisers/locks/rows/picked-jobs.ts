@@ -17,12 +17,10 @@ function selectsPending(statement: TableStatement): boolean {
   return states.some((state) => POLLED_STATE.test(state));
 }
 
-/** `WHERE id = $1`, but not `WHERE id = (SELECT …)`. */
+/** `WHERE order_id = $1` and `WHERE name = 'sync'`, but not `WHERE id = (SELECT …)`. */
 function namesRow({ filter }: TableStatement): boolean {
-  return filter.some(
-    ({ column, operator, operands, constants }) =>
-      LOCK_IDENTITY_COLUMN.test(column) &&
-      operator === '=' &&
-      (constants !== undefined || operands.some((operand) => typeof operand !== 'string')),
-  );
+  return filter.some(({ column, operator, operands, constants }) => {
+    if (operator !== '=' || STATE_SUFFIX.test(column)) return false;
+    return constants === undefined ? operands.some((operand) => typeof operand !== 'string') : LOCK_IDENTITY_COLUMN.test(column);
+  });
 }

@@ -6,7 +6,7 @@ import {
   FAILURE_FIELD,
   PENDING_ERROR_CODE,
   RETRY_OUTCOME,
-  SUCCESS_FLAG,
+  REPLY_FLAG,
 } from '../../../link/heuristics/index.ts';
 import { atomsOf, isAwaited, type Atom, type CallEvent, type FileUnit, type ValueId } from '../../../link/ir/index.ts';
 import { callees, variableNamesOf, type Program } from '../../../link/values/index.ts';
@@ -104,7 +104,7 @@ function truthinessOutcome(program: Program, unit: FileUnit, result: ValueId, is
 function propertyOutcome(program: Program, unit: FileUnit, id: ValueId, isTruthy: boolean): TestOutcome | undefined {
   const read = asPropertyRead(unit, id);
   if (read === undefined) return undefined;
-  if (SUCCESS_FLAG.test(read.property) && canReportFailure(program, unit, read)) return failedIf(!isTruthy);
+  if (REPLY_FLAG.test(read.property) && canReportFailure(program, unit, read)) return failedIf(!isTruthy);
   if (isErrorField(unit, read.property === 'length' ? read.object : id) || isErrorOfTuple(unit, id)) return failedIf(isTruthy);
   return isSuccessField(program, unit, read) ? failedIf(!isTruthy) : undefined;
 }
@@ -121,7 +121,7 @@ function isSuccessField(program: Program, unit: FileUnit, { object, property }: 
   const producer = producingCall(unit, response);
   if (producer === undefined) return false;
   if (returnsSuccessFlag(program, producer, property)) return true;
-  return SUCCESS_FLAG.test(property) && isAsyncResult(unit, response) && callees(program, producer).every(({ is }) => is !== 'function');
+  return REPLY_FLAG.test(property) && isAsyncResult(unit, response) && callees(program, producer).every(({ is }) => is !== 'function');
 }
 
 /** `response` for `response.data` and `response.body`. Any other value is returned unchanged. */
