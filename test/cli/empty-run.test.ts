@@ -16,8 +16,8 @@ describe('a run that judges no file', () => {
 
   it('says so once in the terminal, also from the cache', async () => {
     const [root, cache] = [scratch(ONLY_TOOLING), scratch()];
-    for (const _run of ['fresh', 'cached'])
-      expect(await fallacies(root, 'check', 'scripts/seed.ts', '--cache-location', cache)).toMatchObject({
+    for (const run of ['fresh', 'cached'])
+      expect(await fallacies(root, 'check', 'scripts/seed.ts', '--cache-location', cache), run).toMatchObject({
         stdout: expect.stringMatching(/^Nothing to check: .+\n {2}1 file is tooling code .+--context tooling\.\n$/),
         stderr: '',
       });

@@ -1,4 +1,6 @@
-import { editInSteps } from '../../checklist/answers/index.ts';
+import { editInSteps, type EntryEdit } from '../../checklist/answers/index.ts';
 
 /** The text after all the edits. */
-export const editAnswers = (name, text, edits) => [...editInSteps(name, text, edits)].at(-1) ?? text;
+export function editAnswers(name: string, text: string, edits: readonly EntryEdit[]): string {
+  return [...editInSteps(name, text, edits)].at(-1) ?? text;
+}

@@ -17,7 +17,7 @@ export interface Decision {
   readonly exitCode: ExitCode;
 }
 
-export function decide(input: Input, { analysis, whole, uncheckedBefore, spent }: Compared, session: Session): Decision {
+export function decide(input: Input, { analysis, uncheckedBefore, spent }: Compared, session: Session): Decision {
   const { given, options, sources, index, subset } = input;
   const { context: contexts, pathPrefix, failOn } = options;
   const { root, paths, buffers } = sources;

@@ -3,16 +3,7 @@ import { existenceWatches, watches, type WatchFacts } from '../../catalog/index.
 import { derivedFrom, outcomesOf, spreadFrom, usesAt, type UseBarrier } from '../../link/dataflow/index.ts';
 import { chainOf, type FileUnit, type Use } from '../../link/ir/index.ts';
 import type { WatchUse } from '../../link/program-facts.ts';
-import {
-  absent,
-  argument,
-  argumentsFrom,
-  calleeOf,
-  calleeText,
-  fieldsOf,
-  optionsIncludingUnresolved,
-  textOf,
-} from '../../link/values/index.ts';
+import { absent, argument, argumentsFrom, calleeOf, fieldsOf, optionsIncludingUnresolved, textOf } from '../../link/values/index.ts';
 import type { Abstract, CallRef, Program } from '../../link/values/index.ts';
 import { isExitCall } from '../../models/calls/index.ts';
 import { apiCallsIn, isApiCall, undecided, usageAt } from '../../models/libraries/index.ts';

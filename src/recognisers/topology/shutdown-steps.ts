@@ -1,7 +1,7 @@
 /** The calls that a shutdown handler makes. */
 import { INERT_SHUTDOWN_CALL } from '../../link/heuristics/index.ts';
 import { callsWithin, type FunctionFacts } from '../../link/ir/index.ts';
-import { argumentsFrom, asNumber, callees, calleeText, possibleValuesOf } from '../../link/values/index.ts';
+import { argumentsFrom, asNumber, callees, possibleValuesOf } from '../../link/values/index.ts';
 import type { Abstract, CallRef, FunctionValue, Program } from '../../link/values/index.ts';
 import type { Shutdown } from './facts.ts';
 

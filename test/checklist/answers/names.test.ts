@@ -5,10 +5,12 @@ import { answersText } from '../../support/answer-project.ts';
 import { fallacies } from '../../support/real-cli.ts';
 import { scratch } from '../../support/scratch.ts';
 
-it('reads back any names that it has joined', () => {
+it('reads back any names that it has joined', async () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'B', ',', ' ', '"'), minLength: 1 }).filter((text) => text === text.trim());
-  fc.assert(
-    fc.property(fc.array(name), (names) => void expect(namesIn(joinNames(names))).toEqual(names)),
+  await fc.assert(
+    fc.property(fc.array(name), (names) => {
+      expect(namesIn(joinNames(names))).toEqual(names);
+    }),
     { seed: 1, numRuns: 2000 },
   );
 });
