@@ -107,9 +107,7 @@ describe('the printed baseline command makes the run pass', () => {
 
   it('with --all-roots, from where that was started', async () => {
     const root = commitAll(scratch({ 'a.js': reading('a'), 'api/fallacies.config.json': '{ "root": true }', 'api/b.js': reading('b') }));
-    expect(await follow(name, root, '--all-roots')).toEqual(
-      ["baseline . '!api'", 'baseline api'],
-    );
+    expect(await follow(name, root, '--all-roots')).toEqual(["baseline . '!api'", 'baseline api']);
   });
 });
 
