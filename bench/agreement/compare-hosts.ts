@@ -1,8 +1,12 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { ESLint } from 'eslint';
+import type { Location } from '../../src/link/index.ts';
 import { MOVES } from '../../src/contexts/index.ts';
 import type { Analysis, AnalysisOptions } from '../../src/engine/result.ts';
 import type { Judgement } from '../../rules/shared/core/finding.ts';
 import { briefOf, messageFor } from '../../src/eslint/brief.ts';
+import { markedRange } from '../../src/eslint/marked-range.ts';
 import { Explainer, type Place, type Reason } from './explain.ts';
 import { lint, type Shown } from './lint.ts';
 import { judgeOpen } from './judge-open.ts';
@@ -53,7 +57,7 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts, { p
       path,
       rule,
       message: messageFor(briefOf({ ...words, location: { path, start, end } })),
-      span: `${start.line}:${start.column}-${end.line}:${end.column}`,
+      span: spanOf(root, { path, start, end }),
     }));
   const inCli = new Set(cli.map(keyOf));
   const inEslint = new Set(eslint.map(keyOf));
@@ -77,6 +81,12 @@ export async function compareHosts(root: string, { analyse, plugin }: Hosts, { p
       ...eslintOnly.map((shown) => difference('eslint', shown, closed.get(placeOf(shown)))),
     ],
   };
+}
+
+/** The span that ESLint is to mark for a finding. */
+function spanOf(root: string, location: Location): string {
+  const { start, end } = markedRange(location, readFileSync(join(root, location.path), 'utf8').split(/\r?\n/));
+  return `${start.line}:${start.column + 1}-${end.line}:${end.column + 1}`;
 }
 
 function placed({ path, rule, message, span }: Shown): Place {

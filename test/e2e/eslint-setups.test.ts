@@ -81,13 +81,13 @@ const failsWith = (...found: readonly string[]) => ({ status: 1, found: [...foun
 
 const IMPORTS = "import tseslint from 'typescript-eslint';\n";
 /** The recipe, with the user's entries in place of the two for a project that has none. */
-const around = (entries: string): string => STAND_ALONE.replace(/\/\/ Put your own entries here.*\n.*\n.*/, `${entries},`);
+const around = (entries: string): string => STAND_ALONE.replace(/\/\/ These two stand in.*\n.*\n.*/, `${entries},`);
 
 it('the README and the manual give the same steps', () => {
   expect(codeBlocks('eslint.md', 'js')[0]).toBe(STAND_ALONE);
-  expect(readme).toMatch(/`npm install --save-dev eslint`.+save all of it as `eslint\.config\.mjs`.+`npx eslint \.`/);
+  expect(readme).toMatch(/Install `eslint`, save this as `eslint\.config\.mjs`.+`npx eslint \.`/);
   expect(readme).toMatch(/`\.eslintrc`.+\(docs\/eslint\.md#with-eslintrc\)/);
-  expect(around('own')).toMatch(/\[\s+fallacies\.configs\.parser,\s+own,\s+fallacies\.configs\.check,\s+\]/);
+  expect(around('own')).toMatch(/\[\s+fallacies\.configs\.parser,\s+own,\s+fallacies\.configs\.editor,\s+\]/);
 });
 
 describe.each(['eslint8', 'eslint9', 'eslint'] as const)("%s with the README's recipe", (version) => {

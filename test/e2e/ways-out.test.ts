@@ -23,7 +23,13 @@ it.each([
     const { code, stdout } = runInstalled(root, ['check']);
     const command = new RegExp(`^ +(npx .*fallacies ${name}.*)`, 'm').exec(stdout)[1];
     expect([code, command.includes('--prefix')]).toEqual([1, !isInProject]);
-    expect(spawnSync('sh', ['-c', command], { cwd: root, encoding: 'utf8' })).toMatchObject({ status: 0 });
+    const run = (text) => spawnSync('sh', ['-c', text], { cwd: root, encoding: 'utf8' });
+    expect(run(command)).toMatchObject({ status: 0 });
+    if (name === 'fix') {
+      // The printed command is only a preview.
+      expect(runInstalled(root, ['check']).code).toBe(1);
+      expect(run(command.replace(' --dry-run', ''))).toMatchObject({ status: 0 });
+    }
     expect(runInstalled(root, ['check']).code).toBe(0);
   }
 });

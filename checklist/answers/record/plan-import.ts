@@ -226,7 +226,9 @@ function joinedByGroup(requests: readonly Request[], { pageQuestions }: Review):
   const keyOf = (request: Request): string => {
     const group = groups.find(({ places }) => places.includes(request.seen?.ids[0] ?? ''));
     const isAnswer = (request.dismissed ?? request.title) !== undefined;
-    return group && isAnswer ? JSON.stringify({ ...request, ids: group.id, seen: undefined }) : String(requests.indexOf(request));
+    return group && isAnswer
+      ? JSON.stringify({ ...request, ids: group.id, seen: undefined, origin: undefined })
+      : String(requests.indexOf(request));
   };
   return [...groupBy(requests, keyOf).values()].map(([first, ...others]) => {
     const { seen } = first;
