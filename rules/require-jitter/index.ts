@@ -60,6 +60,7 @@ function judgeWithStarters(retry: RetryConstruct): readonly SiteVerdict<MessageI
 /** A retry is reported if its delay is seen to have no random part, unless its attempts are too few or too far apart to pile up. */
 function judgeRetry(retry: RetryConstruct): SiteVerdict<MessageId> {
   const { location, delay, jitter, stored } = retry;
+  // The time of the next attempt is kept in a table or queue, as in `next_run_at = now() + delay`.
   if (stored !== undefined) return doubtedVerdict(retry, 'require-jitter') ?? judgeStoredJitter(retry, stored);
   if (retry.loopback === true) return notApplicable(location, 'it calls only this machine');
   if (retry.failover === true) return notApplicable(location, 'each attempt takes the next API key, so it is a failover');
@@ -87,7 +88,7 @@ function whyRateIsLow(retry: RetryConstruct): string | undefined {
   const retriesRequest = delay.kind === 'growing' && purpose !== 'connection' && (form === 'loop' || form === 'recursion');
   const waitsForDependency = lifetime === 'start' && !retriesRequest;
   if (waitsForDependency) return 'it waits for a dependency at start-up, at a low rate';
-  // If only one branch has a long delay, the other branches still cause bursts.
+  // A fixed delay of a minute or more is slow enough. If only one branch has such a delay, the others still cause bursts.
   return delay.kind === 'constant' && delay.mixed === true ? undefined : whySlowEnough(retry);
 }
 
