@@ -213,14 +213,15 @@ describe('a row in the terminal', () => {
   });
 
   it('shows the problem with most places among those of one severity, and its path', async () => {
+    const SQS = "const sqs = new (require('@aws-sdk/client-sqs').SQS)({ requestHandler: { socketTimeout: 900 } });";
     const floating = ['a', 'b', 'c'].map((name) =>
-      route(name, `fetch('https://log.example.com/${name}', { method: 'POST', ...${LIMIT} })`),
+      route(name, 'sqs.sendMessage({ QueueUrl: process.env.QUEUE, MessageBody: req.body.id }); res.end()'),
     );
     const untimed = ['d', 'e', 'f'].map((name) => route(name, call(name, '{}')));
     const [mostFloat, mostUntimed] = [
       [...floating, untimed[0]],
       [floating[0], ...untimed],
-    ].map((routes) => service(routes.join('\n')));
+    ].map((routes) => service(SQS + routes.join('\n')));
     expect(await rowOf(mostFloat, 1)).toEqual(['A publish or call is not awaited', 'main.js:3']);
     expect(await rowOf(mostUntimed, 1)).toEqual(['No timeout on 3 of 5 dependencies', 'main.js:4']);
   });
