@@ -4,4 +4,3 @@ export { readDeployment } from './read-deployment.ts';
 export { parseRendered } from './rendered/parse-rendered.ts';
 export type { Rendered } from './rendered/read-rendered.ts';
 export { wranglerBindingsIn, wranglerConsumersIn } from './platforms/wrangler-bindings.ts';
-export { readFunctions } from './read-functions.ts';

@@ -1,9 +1,9 @@
 import type { BlindSpot, Deployment } from '../deployment/index.ts';
 import { manifestProblem } from '../discover/index.ts';
 import type { InputWarning } from './result.ts';
-import type { DeployedFunction, ServiceScale } from '../link/index.ts';
+import type { ServiceScale } from '../link/index.ts';
 import type { Repository } from './repository.ts';
-import { deploymentOf, functionsOf, serviceScales } from './service-scales.ts';
+import { deploymentOf, serviceScales } from './service-scales.ts';
 
 const MANIFEST_OR_SCHEMA = /\.(?:ya?ml|toml|sql|prisma)$/i;
 const YAML_OR_JSON = /\.(?:ya?ml|json)$/i;
@@ -43,10 +43,6 @@ export class Manifests {
   services(): readonly ServiceScale[] {
     for (const { at, affects } of this.#broken()) if (affects.includes('workloads') && !TERRAFORM.test(at.path)) this.check(at.path);
     return serviceScales(this.#deployed());
-  }
-
-  functions(): readonly DeployedFunction[] {
-    return functionsOf(this.#repository, (path) => this.check(path));
   }
 
   #deployed(): Deployment {

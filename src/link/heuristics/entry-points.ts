@@ -11,6 +11,11 @@ export const BUILDS_RESPONSE = heuristic(
   ['send', 'setHeader'],
   ['query'],
 );
+export const BUILD_FOLDER = heuristic(
+  /^(dist|build|out|lib|output|\.build|\.esbuild|\.webpack|\.serverless|\.aws-sam)$/,
+  ['dist', '.webpack'],
+  ['src'],
+);
 export const SERVER_LIFECYCLE_HOOK = heuristic(
   /^((on|pre)(Ready|Listen|Close|Route|Register)|on(Pre|Post)(Start|Stop))$/,
   ['onClose', 'onPreStart'],

@@ -6,28 +6,16 @@ import { entriesIn } from '../../../src/models/entries/entries.ts';
 import { createBinder, createCatalogIndex, createProgram } from '../../../src/link/index.ts';
 import type { Program } from '../../../src/link/values/program.ts';
 import { boundOfEntry } from '../../../src/recognisers/latency/serving/answer-bounds.ts';
-import { createFileHost } from '../../../src/discover/index.ts';
-import { functionsOf } from '../../../src/engine/service-scales.ts';
-import { checkJson } from '../../support/real-cli.ts';
-import { scratch } from '../../support/scratch.ts';
+import { memoryHost } from '../../support/memory-host.ts';
 
 const index = createCatalogIndex(catalog);
 
 function programWith(files: Readonly<Record<string, string>>): Program {
-  const host = createFileHost(scratch(files), {});
-  const source = { host, settings: { for: () => ({ isIgnored: () => false }) }, applications: {} };
-  const deployed = { services: () => [], functions: () => functionsOf(source as never) };
+  const host = memoryHost(files);
   const facts = new Map(
     Object.entries(files).flatMap(([path, text]) => (path.endsWith('.ts') ? [[path, extract({ text, language: 'ts' })] as const] : [])),
   );
-  return createProgram({
-    facts: (path) => facts.get(path),
-    binder: createBinder(host),
-    catalog: index,
-    files: undefined,
-    manifests: host,
-    deployed,
-  });
+  return createProgram({ facts: (path) => facts.get(path), binder: createBinder(host), catalog: index, files: undefined, manifests: host });
 }
 
 /** The entry points of `api/src/take.ts`, with what bounds each. */
@@ -48,7 +36,7 @@ describe('functions of the Serverless Framework', () => {
       ['cron', 'run', 20_000],
     ]);
     expect(entriesWith(aws('  take: { handler: src/take.run, events: [{ sqs: arn }] }\n'))).toEqual([['message', 'run', 6000]]);
-    expect(entriesWith(aws('  take: { handler: ./src/take.run, events: [{ schedule: rate(1 day) }] }\n'))).toEqual([['cron', 'run', 6000]]);
+    expect(entriesWith(aws('  take: { handler: ./src/take.run, events: [schedule] }\n'))).toEqual([['cron', 'run', 6000]]);
   });
 
   it('are found when the manifest declares them as a list', () => {
@@ -61,7 +49,7 @@ describe('functions of the Serverless Framework', () => {
     expect(entriesWith(aws('  take: { handler: dist/take.run, timeout: 12 }\n'))).toEqual([['message', 'run', 12_000]]);
     expect(entriesWith(aws('  take: { handler: .build/src/take.run, timeout: 12 }\n'))).toEqual([['message', 'run', 12_000]]);
     expect(entriesWith(aws('  take: { handler: dist/mistake.run, timeout: 12 }\n'))).toEqual([]);
-    expect(entriesWith(aws('  take: { handler: src/take.start, timeout: 12 }\n'))).toEqual([]);
+    expect(entriesWith(aws('  take: { handler: other/take.run, timeout: 12 }\n'))).toEqual([]);
   });
 
   it('that share a handler give it the longest timeout, or none if one timeout is unresolved', () => {
@@ -77,10 +65,10 @@ describe('functions of the Serverless Framework', () => {
     expect(entriesWith('provider: { name: google }\nfunctions: { take: { handler: src/take.run, timeout: 12 } }\n')).toEqual([]);
   });
 
-  it('carry their line in the manifest', () => {
+  it('carry their line and column in the manifest', () => {
     const program = programWith({ 'src/take.ts': 'export const run = 1;', 'serverless.yml': aws('  take:\n    handler: src/take.run\n') });
     expect(functionsDeployedFrom(program, 'src/take.ts')).toMatchObject([
-      { name: 'take', location: { path: 'serverless.yml', start: { line: 4 } } },
+      { name: 'take', location: { path: 'serverless.yml', start: { line: 4, column: 3 }, end: { column: 7 } } },
     ]);
   });
 
@@ -128,35 +116,6 @@ it('an exported Lambda handler without a manifest is an entry point with no time
   expect(entriesWith('', 'api/other.yml', 'export async function handler(event: ScheduledEvent) {}')).toEqual([
     ['cron', 'handler', undefined],
   ]);
-});
-
-describe('the time limit of a Lambda function', () => {
-  const PACKAGE = '{ "devDependencies": { "@types/aws-lambda": "8" } }';
-  const CODE = `import type { APIGatewayProxyEvent } from 'aws-lambda';
-    export const handler = async (event: APIGatewayProxyEvent) => {
-      await fetch(\`\${process.env.RATES_URL}/rates\`);
-      await fetch(\`\${process.env.STOCK_URL}/stock\`, { signal: AbortSignal.timeout(20_000) });
-    };`;
-  const SAM =
-    'Resources:\n  Rates:\n    Type: AWS::Serverless::Function\n    Properties: { CodeUri: ../src, Handler: rates.handler, Timeout: 4 }\n';
-
-  it.each([
-    ['serverless.yml', 'custom: { limit: 4 }\n' + aws('  rates: { handler: src/rates.handler }\n', '  timeout: ${self:custom.limit}\n')],
-    ['infra/functions.yaml', SAM],
-    ['main.tf', 'resource "aws_lambda_function" "rates" {\n  handler = "src/rates.handler"\n  runtime = "nodejs22.x"\n  timeout = 4\n}\n'],
-  ])('shortens the advice, and a longer timeout is reported, if %s sets it', async (file, text) => {
-    const { findings } = await checkJson(scratch({ '.git/': '', 'package.json': PACKAGE, 'src/rates.ts': CODE, [file]: text }));
-    expect(findings.find(({ rule }) => rule === 'require-timeout').fix).toContain('timeout(3200)');
-    expect(findings.map(({ rule }) => rule)).toContain('no-timeout-inversion');
-  });
-
-  it('leaves a handler of requests as one, if its gateway is declared elsewhere', async () => {
-    const code = `import pg from 'pg';
-      export const handler = async (event: APIGatewayProxyEvent) => (await pool.query('SELECT * FROM rates')).rows;
-      const pool = new pg.Pool({ query_timeout: 900 });`;
-    const root = scratch({ '.git/': '', 'package.json': PACKAGE, 'src/rates.ts': code, 'infra/functions.yaml': SAM });
-    expect((await checkJson(root, '--rule', 'no-unbounded-read')).findings).toMatchObject([{ rule: 'no-unbounded-read' }]);
-  });
 });
 
 describe('maxDuration of a route of Next.js', () => {
