@@ -26,7 +26,6 @@ export default defineRule({
   messages: {
     found: { what: 'TODO what is wrong.', why: 'TODO why it hurts.', fix: 'TODO what to write instead.' },
   },
-  options: { schema: { type: 'object', additionalProperties: false, properties: {} }, defaults: {} },
   judge: () => [],
 });
 `,

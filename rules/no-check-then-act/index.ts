@@ -38,7 +38,6 @@ export default defineRule<object, MessageId>({
       fix: '{advice}',
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ races, claims = [] }) => [...races.map(judge), ...claims.flatMap((claim) => judgeClaim(claim, races))],
 });
 

@@ -22,10 +22,6 @@ export default defineRule<object, 'lock' | 'service'>({
       fix: '{advice}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ coordinations }) => coordinations.map(judgeCoordination),
 });
 

@@ -17,10 +17,6 @@ export default defineRule<object, 'dependency'>({
       fix: cures.readiness.variants.liveness,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ livenesses }) => livenesses.map(judgeCheck),
 });
 

@@ -47,7 +47,6 @@ export default defineRule<object, MessageId>({
       fix: '{advice}',
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: judgeFile,
 });
 

@@ -49,6 +49,5 @@ export default defineRule<object, MessageId>({
       fix: cures.breaker.variants.order,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.breakers.map((site) => judgeUsage(site, 'counting', 'it counts failures and can close again')),
 });

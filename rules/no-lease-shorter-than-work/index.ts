@@ -25,7 +25,6 @@ export default defineRule<object, MessageId>({
       fix: cures.longerLease.variants.timeout,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ locks, twoStepLocks }) => [...judgeLocks(locks, judgeLock), ...twoStepLocks.flatMap(judgeTwoSteps)],
 });
 

@@ -24,7 +24,6 @@ export default defineRule<object, MessageId>({
       fix: cures.singleRetryLayer.fix,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ nests, retries }) => [...nests.map(judgeNest), ...retries.filter((retry) => !isNested(retry, nests)).map(judgeUnnested)],
 });
 

@@ -39,6 +39,5 @@ export default defineRule<object, MessageId>({
       fix: cures.resumeWatch.variants.index,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.watches.map((site) => judgeUsage(site, 'resumed', 'the watch is resumed, or the process exits', safeguarded)),
 });

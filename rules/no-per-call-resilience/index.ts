@@ -29,10 +29,6 @@ export default defineRule<object, MessageId>({
       fix: '{advice}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ shortLived }) => shortLived.map(judgeGuard),
 });
 

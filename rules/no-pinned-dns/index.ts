@@ -24,6 +24,5 @@ export default defineRule<object, MessageId>({
       fix: cures.freshAddress.variants.registry,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.dnsLookups.map((site) => judgeUsage(site, 'repeated', 'the name is resolved again')),
 });

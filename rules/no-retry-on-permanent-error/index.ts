@@ -30,10 +30,6 @@ export default defineRule<object, MessageId>({
       fix: cures.transientRetries.variants.smtp,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ permanents }) => permanents.map(judgeRetry),
 });
 

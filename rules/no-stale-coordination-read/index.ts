@@ -18,6 +18,5 @@ export default defineRule<object, MessageId>({
       fix: '{advice}.',
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.coordinationReads.map((site) => judgeUsage(site, 'consistent', 'no setting sends the read to a replica')),
 });

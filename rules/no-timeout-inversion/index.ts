@@ -25,7 +25,6 @@ export default defineRule<object, MessageId>({
       fix: cures.nestedTimeouts.fix,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ inversions }) => inversions.map(judgeBound),
 });
 

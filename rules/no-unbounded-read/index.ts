@@ -27,7 +27,6 @@ export default defineRule<object, MessageId>({
       fix: cures.boundedRead.variants.body,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) =>
     sites.bulkReads.map((site) => {
       const data = { harm: site.capped ? TRUNCATION : GROWTH };

@@ -26,10 +26,6 @@ export default defineRule<object, MessageId>({
       fix: cures.monotonicClock.variants.readings,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ timeLimits }) =>
     timeLimits.map(({ location, clock, ends, start }) => {
       if (clock === 'monotonic') return safeguarded(location, 'measured with a monotonic clock');

@@ -35,10 +35,6 @@ export default defineRule<object, MessageId>({
       fix: '{advice}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ clocks, locks }) => [
     ...clocks.filter(({ decides }) => decides === 'lease').map(judgeLease),
     ...undecidedClocks(clocks, 'lease'),

@@ -24,10 +24,6 @@ export default defineRule<object, MessageId>({
       fix: '{advice}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ handOffs }) => handOffs.map(judgeHandOff),
 });
 

@@ -53,10 +53,6 @@ export default defineRule<object, MessageId>({
       fix: '{remedy}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ retries }) => retries.map(judgeRetry),
 });
 

@@ -29,6 +29,5 @@ export default defineRule<object, MessageId>({
       fix: cures.deregistration.variants.nest,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.registrations.map((site) => judgeUsage(site, 'removed', 'the instance is removed on SIGTERM', safeguarded)),
 });

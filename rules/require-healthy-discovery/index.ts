@@ -18,6 +18,5 @@ export default defineRule<object, MessageId>({
       fix: '{advice}.',
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.instanceLookups.map((site) => judgeUsage(site, 'healthy', 'failing instances are left out', safeguarded)),
 });

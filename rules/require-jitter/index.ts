@@ -36,10 +36,6 @@ export default defineRule<object, MessageId>({
       fix: '{remedy}',
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ retries }) => retries.flatMap(judgeWithStarters),
 });
 

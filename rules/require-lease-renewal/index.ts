@@ -41,7 +41,6 @@ export default defineRule<object, MessageId>({
       fix: cures.versionCheck.variants.kubernetes,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: ({ leaderLeases }) => leaderLeases.map(judgeLease),
 });
 

@@ -46,10 +46,6 @@ export default defineRule<object, MessageId>({
       fix: cures.durableObjectLock.fix,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ locks, releases, twoStepLocks }) => [
     ...releases.map(judgeRelease),
     ...locks.flatMap((lock) => judgeLock(lock, releases)),

@@ -40,10 +40,6 @@ export default defineRule<object, MessageId>({
       fix: cures.sessionLock.fix,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ locks }) => locks.map(judgeLock),
 });
 

@@ -52,10 +52,6 @@ export default defineRule<object, MessageId>({
       fix: cures.lockExpiry.variants.row,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ locks, twoStepLocks, claims = [], unreadLockReplies = [] }) => [
     ...judgeLocks(locks, (lock) => judgeFlags(lock) ?? judgeLock(lock)),
     ...twoStepLocks.flatMap(judgeTwoSteps),

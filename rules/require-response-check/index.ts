@@ -24,6 +24,5 @@ export default defineRule<object, MessageId>({
       fix: cures.responseCheck.variants.property,
     },
   },
-  options: { schema: { type: 'object', properties: {}, additionalProperties: false }, defaults: {} },
   judge: (sites) => sites.responses.map((site) => judgeUsage(site, 'checked', 'its status is read')),
 });

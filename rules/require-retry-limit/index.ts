@@ -32,10 +32,6 @@ export default defineRule<object, MessageId>({
       fix: cures.backoff.variants.reconnect,
     },
   },
-  options: {
-    schema: { type: 'object', properties: {}, additionalProperties: false },
-    defaults: {},
-  },
   judge: ({ retries }) => retries.map(judgeRetry),
 });
 
