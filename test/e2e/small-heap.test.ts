@@ -33,9 +33,19 @@ it('judges a long file that fits', () => {
   expect(check(repository(30_000), SMALL)).toEqual({ code: 1, paths: ['main.ts', 'rows.ts'], warnings: [] });
 });
 
-it('names the cause and the cure when the whole repository does not fit', () => {
+function manyJobs(): string {
   const job = Array.from({ length: 60 }, (_, index) => `export async function job${index}() { ${CALL} }\n`).join('');
   const files = Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`job${index}.ts`, job]));
-  const { code, stderr } = runDist(['review'], { cwd: scratch({ '.git/': '', ...files }), env: SMALL });
+  return scratch({ '.git/': '', ...files });
+}
+
+it('names the cause and the cure when the whole repository does not fit', () => {
+  const { code, stderr } = runDist(['review'], { cwd: manyJobs(), env: SMALL });
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^fallacies: .*heap of 150 MiB.*--max-old-space-size=300.*`ignore`/)]);
+});
+
+it('uses the whole heap when the collector falls behind, as it does on a busy machine', () => {
+  const nodeFlags = ['--max-old-space-size=250', '--no-concurrent-marking'];
+  const { code, stderr } = runDist(['review', '--no-cache'], { cwd: manyJobs(), nodeFlags });
+  expect([code, stderr]).toEqual([2, expect.stringContaining('heap of 250 MiB')]);
 });

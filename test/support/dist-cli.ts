@@ -11,12 +11,17 @@ export interface ProcessResult {
   readonly stderr: string;
 }
 
+interface RunOptions {
+  readonly cwd?: string;
+  readonly input?: string | Buffer;
+  readonly env?: NodeJS.ProcessEnv;
+  /** For flags that NODE_OPTIONS does not accept. */
+  readonly nodeFlags?: readonly string[];
+}
+
 /** Runs the built command line as its users do. */
-export function runDist(
-  argv: readonly string[],
-  { cwd = demo, input = '', env = {} }: { readonly cwd?: string; readonly input?: string | Buffer; readonly env?: NodeJS.ProcessEnv } = {},
-): ProcessResult {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [cliFile, ...argv], {
+export function runDist(argv: readonly string[], { cwd = demo, input = '', env = {}, nodeFlags = [] }: RunOptions = {}): ProcessResult {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...nodeFlags, cliFile, ...argv], {
     cwd,
     input,
     env: { ...process.env, ...env },
