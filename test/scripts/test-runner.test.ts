@@ -115,8 +115,9 @@ it('prints the failure of a test, a hook or a file with its message, before the 
   expect(early).toContain('✗ test/rows.test.ts > sums > adds\n  expected 1 to be 2');
   expect(early).toContain('✗ test/rows.test.ts > store\n  no store');
   expect(early).toContain('✗ test/skips.test.ts\n  cannot load');
-  expect(lines.slice(-6)).toEqual(expect.arrayContaining(['Failed: test/rows.test.ts', 'Failed: test/skips.test.ts']));
-  expect(lines.slice(-6).join('\n')).toContain('Failed: test/rows.test.ts\n  sums > adds: expected 1 to be 2');
+  const [, end] = lines.join('\n').split('CPU time of');
+  expect(end).toContain('Failed: test/skips.test.ts');
+  expect(end).toMatch(/Failed: test\/rows\.test\.ts\n {2}sums > adds: expected 1 to be 2.*- 2\n {2}\+ 1/s);
   expect([status, lines.at(-1)]).toEqual([1, '0 passed, 3 failed']);
 });
 
